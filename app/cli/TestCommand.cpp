@@ -3,6 +3,8 @@
 
 #include "app/cli/Printing.h"
 #include "app/system/Terminal.h"
+#include "raftcore/files/ScenarioFile.h"
+#include "raftcore/history/scenario/Recording.h"
 #include "raftcore/system/Files.h"
 #include "widgets/jobs/LiveTest.h"
 #include "widgets/jobs/OwnRaft.h"
@@ -14,7 +16,7 @@
 
 namespace raftarium {
 
-/// Prints the actions of a shrunk seed, which are needed to reproduce the failure.
+/// Prints the actions of a trial.
 static void printActions(const raft::Trial& trial) {
     const raft::Script script = raft::scriptOf(*trial.timeline);
     for (const raft::ScriptStep& step : script.branches.front().steps) {
@@ -31,31 +33,68 @@ static std::string someOf(std::vector<std::string> names) {
     return raft::listOf(names) + more;
 }
 
-static void printFinding(const Finding& finding) {
-    const raft::Failure& failure = *finding.front()->failure;
+static void printDiagnosis(const raft::Failure& failure) {
+    const auto printRule = [](const char* label, const auto& text) {
+        printLine(std::string(label) + text.title + " (" + text.section + "): " + text.sentence);
+    };
+    if (failure.rule)
+        printRule("  Rule: ", raft::ruleText(*failure.rule));
+    if (failure.property)
+        printRule("  Promise: ", raft::propertyText(*failure.property));
+    if (!failure.diagnosis.handler.empty())
+        printLine("  Handler: " + failure.diagnosis.handler);
+    for (const std::string& line : failure.diagnosis.lines)
+        printLine("  " + line);
+    if (!failure.diagnosis.logs.empty())
+        printLine(std::string("  ") + raft::kLogsCaption);
+    for (const std::string& row : failure.diagnosis.logs)
+        printLine("  " + row);
+}
+
+static void printFinding(const Finding& finding, const TestArguments& arguments) {
+    const raft::Trial& smallest = *finding.front();
+    const raft::Failure& failure = *smallest.failure;
     std::vector<std::string> ids;
     if (failure.rule)
         ids.emplace_back(raft::ruleText(*failure.rule).id);
     if (failure.property)
         ids.emplace_back(raft::propertyText(*failure.property).id);
     const std::string breach = ids.empty() ? std::string() : " (" + raft::listOf(ids) + ")";
-    printLine(failure.text + breach);
+    printLine("  " + failure.text + breach);
+    printDiagnosis(failure);
     std::vector<std::string> names;
-    for (const raft::Trial* trial : finding)
-        names.push_back(trial->name);
-    printLine("  Seen in " + someOf(names) + ".");
+    for (const raft::Trial* trial : finding) {
+        if (!trial->isWeather)
+            names.push_back(trial->name);
+    }
+    if (!names.empty())
+        printLine("  Seen in " + raft::number(names.size()) + (names.size() == 1 ? " situation: " : " situations: ") +
+                  someOf(names) + ".");
     for (const raft::Trial* trial : finding) {
         if (!trial->isWeather)
             continue;
-        printLine("  " + trial->name + ":");
+        printLine("  Seen with random faults, in " + trial->name + ":");
         printActions(*trial);
     }
+    if (arguments.situation.isEmpty())
+        printLine("  To repeat the run above: raftarium test --situation " + smallest.name +
+                  (smallest.isWeather ? " --part " + raft::letterOf(smallest.part) : "") + " -o run.raft " +
+                  argumentsFor(arguments.program).toStdString());
+    printLine("");
 }
 
-static void printInWords(const TestResults& all) {
+static void printInWords(const TestResults& all, const TestArguments& arguments) {
     using raft::TrialOutcome;
-    for (const Finding& each : all.findings())
-        printFinding(each);
+    if (!arguments.situation.isEmpty() && all.trials.front().timeline) {
+        printLine("The actions of " + all.trials.front().name + ":");
+        printActions(all.trials.front());
+    }
+    std::size_t position = 0;
+    for (const Finding& each : all.findings()) {
+        printLine(raft::number(++position) + ". " + headingOf(costOf(each)).english() + ". " +
+                  consequenceOf(each).english());
+        printFinding(each, arguments);
+    }
     for (const std::string& each : all.remarks())
         printLine("Remark: " + each);
     for (const auto& [reason, names] : all.byReason(TrialOutcome::gaveUp))
@@ -71,13 +110,45 @@ static void printInWords(const TestResults& all) {
                 all.seconds.value_or(0), all.count(TrialOutcome::failed), all.count(TrialOutcome::gaveUp),
                 all.count(TrialOutcome::notApplicable));
     if (all.seeds + all.seedsGivenUp > 0)
-        printLine("Runs with random faults: " + raft::number(all.seeds) +
+        printLine("Runs with random faults: " + raft::number(all.seeds + all.seedsGivenUp) +
+                  "; failed: " + raft::number(all.seedsFailed()) +
                   (all.seedsGivenUp > 0 ? "; given up: " + raft::number(all.seedsGivenUp) + "." : "."));
     if (all.wasStopped)
         printLine("The test was interrupted.");
 }
 
+/// The recording opens at the failure, and can go on live.
+static raft::Expected<void> saveRun(const raft::Trial& trial, const TestArguments& arguments) {
+    if (!trial.timeline)
+        return raft::failure("-o", "the situation does not apply, so there is no run to save");
+    if (trial.failure)
+        trial.timeline->editor().setBookmark({raft::kMainBranch, trial.failure->event + 1, trial.failure->text});
+    raft::Scenario recording = raft::recordingOf(*trial.timeline);
+    recording.title = trial.name;
+    recording.program = arguments.program;
+    if (trial.failure)
+        recording.view = R"({"moment":{"branch":"main","event":)" + raft::number(trial.failure->event + 1) + "}}";
+    const auto text = raft::writeRecording(recording);
+    if (!text)
+        return tl::unexpected(text.error());
+    return raft::saveFile(systemName(arguments.saved), *text);
+}
+
+/// Empty if the options fit together.
+static std::string conflictIn(const TestArguments& arguments) {
+    if (!arguments.saved.isEmpty() && arguments.situation.isEmpty())
+        return "-o: only the run of one situation can be saved; allowed: --situation NAME -o OUT";
+    if (!arguments.saved.isEmpty() && !arguments.saved.endsWith(u".raft"))
+        return "-o: \"" + arguments.saved.toStdString() +
+               "\" is not the name of a run; allowed: a name such as run.raft";
+    if (!arguments.situation.isEmpty() && arguments.minutes > 0)
+        return "--minutes: this cannot be combined with --situation; allowed: one of the two";
+    return {};
+}
+
 int testOwnRaft(const TestArguments& arguments) {
+    if (const std::string conflict = conflictIn(arguments); !conflict.empty())
+        return failWith("raftarium: " + conflict);
     catchInterrupts();
     const auto program = startOwnRaft(arguments.program, [] { return !isInterrupted(); });
     if (!program && isInterrupted()) {
@@ -91,14 +162,23 @@ int testOwnRaft(const TestArguments& arguments) {
         return 2;
     }
     LiveTest test(*program, [] { return !isInterrupted(); });
-    const TestResults all = test.run(std::chrono::duration<double, std::ratio<60>>(arguments.minutes),
-                                     arguments.part ? std::optional(raft::kLabParts[*arguments.part]) : std::nullopt);
+    const auto part = arguments.part ? std::optional(raft::kLabParts[*arguments.part]) : std::nullopt;
+    const raft::Expected<TestResults> results =
+        arguments.situation.isEmpty() ? test.run(std::chrono::duration<double, std::ratio<60>>(arguments.minutes), part)
+                                      : test.repeat(arguments.situation.toStdString(), part);
+    if (!results)
+        return failWith("raftarium: --situation: " + results.error().message());
+    const TestResults& all = *results;
     if (arguments.asJson)
         std::printf("%s\n", all.json().constData());
     else
-        printInWords(all);
+        printInWords(all, arguments);
     if (!arguments.junit.isEmpty()) {
         if (const auto saved = raft::saveFile(systemName(arguments.junit), all.junit().toStdString()); !saved)
+            return failWith(saved.error().message());
+    }
+    if (!arguments.saved.isEmpty()) {
+        if (const auto saved = saveRun(all.trials.front(), arguments); !saved)
             return failWith(saved.error().message());
     }
     if (!all.failed().empty())

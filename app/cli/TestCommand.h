@@ -18,6 +18,9 @@ struct TestArguments {
     double minutes = 0;
     /// The only part to play, from 0 for A.
     std::optional<std::size_t> part{};
+    /// The only situation to play, and where to save its run; usually empty.
+    QString situation{};
+    QString saved{};
 };
 
 /// Tests the user's own Raft. Returns the exit status: 0 if it behaved like Raft, 1 if not, 2 if it could not be built

@@ -43,6 +43,19 @@ void LiveOutput::add(const LiveOutput& later) {
         trouble = later.trouble;
 }
 
+std::string CodePlaces::located(const std::string& function) const {
+    const auto found = functions.find(function);
+    return found == functions.end() ? function : function + " (" + found->second + ")";
+}
+
+Text CodePlaces::firstStep() const {
+    return {QT_TRANSLATE_NOOP(
+                "text",
+                "This lab builds, and is still at its beginning. A good first step is in %1: sleep for a random time "
+                "in a loop, and start an election if no leader was heard. Then fill in %2 and %3, and test part A."),
+            {located(functions.contains("ticker") ? "ticker" : "Make"), located("RequestVote"), located("GetState")}};
+}
+
 void addPrinted(std::string& printed, std::string_view more) {
     constexpr std::size_t kMost = 4'000;
     printed += more;

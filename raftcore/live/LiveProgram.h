@@ -5,6 +5,7 @@
 
 #include "raftcore/protocol/Rule.h"
 #include "raftcore/simulation/ClusterConfiguration.h"
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -26,10 +27,13 @@ struct LiveMessage {
     bool isExact = true;
     /// As in `Sending`.
     CompactString fields{};
+    /// What its program calls it.
+    CompactString type{};
 };
 
 struct LiveInput {
-    enum class Kind : std::uint8_t { start, until, deliver, lose, client, snapshot };
+    /// Only a lab gets `inspect`, which it answers with a notice of where its goroutines wait.
+    enum class Kind : std::uint8_t { start, until, deliver, lose, client, snapshot, inspect };
 
     Kind kind = Kind::until;
     /// On the server's own clock, which starts with its process.
@@ -67,6 +71,10 @@ struct Notice {
     /// With a rule, the server is still missing as its first argument.
     Text text{};
 };
+
+/// The trouble of a lab that spins.
+inline constexpr const char* kBusyLoop = QT_TRANSLATE_NOOP(
+    "text", "The loop at %1 runs on and on without waiting. Let it end, sleep, or wait for a channel or a condition.");
 
 /// A live server's whole response to one input.
 struct LiveOutput {
@@ -145,11 +153,27 @@ struct LiveTraits {
     static constexpr std::uint32_t bitOf(MessageKind kind) { return 1U << static_cast<unsigned>(kind); }
 };
 
+/// Where things are in a lab's sources, as "raft/raft.go:12".
+struct CodePlaces {
+    std::map<std::string, std::string> functions{};
+    /// By the name of the field that they set.
+    std::map<std::string, std::vector<std::string>> assignments{};
+    /// Its RequestVote is still empty.
+    bool isHandout = false;
+
+    /// "AppendEntries (raft/raft.go:12)", or only the name.
+    [[nodiscard]] std::string located(const std::string& function) const;
+    /// How to begin with a handout.
+    [[nodiscard]] Text firstStep() const;
+};
+
 /// A program. Its functions can be called from several threads.
 class LiveProgram {
 public:
     virtual ~LiveProgram() = default;
     [[nodiscard]] virtual LiveTraits traits() const = 0;
+    /// Null or empty if its sources are not known.
+    [[nodiscard]] virtual const CodePlaces* places() const { return nullptr; }
     /// A new process. If it cannot be started, its first output says so.
     [[nodiscard]] virtual std::unique_ptr<LiveServer> start() const = 0;
     /// A request that no server sent, as the program would have written it; nothing if that is not known.

@@ -150,6 +150,18 @@ const LiveOutput& LiveRun::lastOutput(const Cluster& cluster, ServerId server) c
     return tree_.outputAt(guestsOf(cluster)[server - 1]->point);
 }
 
+Text LiveRun::whereItWaits(const Cluster& cluster, ServerId server) {
+    if (!traits_.isLab || !cluster.findHost(server)->isActive())
+        return {};
+    // However far the clock of its process has run ahead.
+    const auto point = tree_.give(guestsOf(cluster)[server - 1]->point, {LiveInput::Kind::inspect, kNever});
+    if (!point || tree_.outputAt(*point).notices.empty())
+        return {};
+    Text text = tree_.outputAt(*point).notices.back().text;
+    text.arguments.push_back(cluster.nameOf(server));
+    return text.arguments.front().empty() ? Text() : text;
+}
+
 NextStep LiveRun::next(const Cluster& cluster) {
     if (!cluster.isLive())
         return nextFault(cluster, cluster.configuration().seed);

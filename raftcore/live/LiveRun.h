@@ -28,6 +28,16 @@ const Observation* liveObservation(const Action& action);
 /// True for an event of a live run that is recorded as an action, although the user didn't act.
 bool isServersOwn(const Action& action);
 
+/// What is known of an event beyond its observation.
+struct StepNote {
+    /// Null if no message arrived.
+    const SentMessage* arrived = nullptr;
+    Shared<RuleViolation> violation{};
+    bool isStart = false;
+    bool writesDisk = false;
+    bool endsProcess = false;
+};
+
 /// Computes the events of one timeline, on all of its branches.
 class LiveRun {
 public:
@@ -53,6 +63,9 @@ public:
     /// True if a server has said yes to the log that it was to start with.
     [[nodiscard]] bool hasStartingLog(const Cluster& cluster, ServerId server) const;
     [[nodiscard]] const LiveOutput& lastOutput(const Cluster& cluster, ServerId server) const;
+    [[nodiscard]] const StepNote& noteOf(const Observation& seen) const { return notes_[seen.live->token - 1]; }
+    /// Asks a lab's server where its goroutines wait, apart from the run; empty if it does not tell.
+    Text whereItWaits(const Cluster& cluster, ServerId server);
     /// What was noticed on any branch that is legal Raft, and yet worth knowing.
     [[nodiscard]] const std::set<std::string>& remarks() const { return remarks_; }
 
@@ -95,6 +108,7 @@ private:
     ReplayTree tree_;
     /// Indexed by the tokens of observations and of messages, from 1.
     std::deque<Guests> states_;
+    std::deque<StepNote> notes_;
     std::deque<SentMessage> messages_;
     /// Caches the next step by token, number of events and time. It is requested at every frame, and has to stay the
     /// same.

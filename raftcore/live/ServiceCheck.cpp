@@ -100,9 +100,9 @@ void StepJudge::lookAtAgreement(const AppliedEntry& entry) {
     for (ServerId id = 1; entry.index != 0 && id <= step_.everybody.size(); ++id) {
         const Shared<Command>* other = step_.everybody[id - 1]->commands.find(entry.index);
         if (other && !(**other == *entry.command) && (isOurs(other->get()) || isOurs(entry.command.get())))
-            report(Rule::allServers1,
-                   QT_TRANSLATE_NOOP("text", "%1 applies “%2” at index %3, where %4 has applied “%5”."),
-                   {entry.command->text(), number(entry.index), nameOf(id), (*other)->text()});
+            report(
+                Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 applies “%2” at index %3, where %4 has applied “%5”."),
+                {entry.command->text(), number(entry.index), nameOf(id), (*other)->text()}, MistakeCost::promiseBroken);
     }
     promises_.commands.set(entry.index, entry.command);
     // A program need not report indexes.

@@ -48,12 +48,13 @@ std::optional<RuleViolation> StepJudge::judge() && {
 }
 
 /// The server is the text's first argument.
-void StepJudge::report(Rule rule, const char* text, std::vector<std::string> more) {
-    if (violation_ || promises_.broken[static_cast<std::size_t>(rule)])
+void StepJudge::report(Rule rule, const char* text, std::vector<std::string> more, std::optional<MistakeCost> cost) {
+    // A harmless step must not hide a graver one.
+    if ((violation_ && violation_->cost != MistakeCost::harmless) || promises_.broken[static_cast<std::size_t>(rule)])
         return;
-    promises_.broken[static_cast<std::size_t>(rule)] = true;
+    promises_.broken[static_cast<std::size_t>(rule)] = cost != MistakeCost::harmless;
     more.insert(more.begin(), nameOf(step_.server));
-    violation_ = RuleViolation{rule, {text, std::move(more)}};
+    violation_ = RuleViolation{rule, {text, std::move(more)}, cost};
 }
 
 void StepJudge::reportOldLeader(const Message& request) {
@@ -113,10 +114,14 @@ void StepJudge::lookAtSent(const SentMessage& letter) {
 }
 
 void StepJudge::noteVote(Term voteTerm, ServerId candidate) {
+    const ServerId leader = step_.cluster.leader();
+    const bool isBeaten = promises_.vote == step_.server && before_.role == Role::follower && leader != 0 &&
+                          step_.cluster.server(leader).persistent.currentTerm == voteTerm;
     if (voteTerm == promises_.voteTerm && promises_.vote != 0 && promises_.vote != candidate)
         report(Rule::requestVoteReceiver2,
                QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3, in which it has voted for %4."),
-               {nameOf(candidate), number(voteTerm), nameOf(promises_.vote)});
+               {nameOf(candidate), number(voteTerm), nameOf(promises_.vote)},
+               isBeaten ? std::optional(MistakeCost::harmless) : std::nullopt);
     if (voteTerm >= promises_.voteTerm) {
         promises_.voteTerm = voteTerm;
         promises_.vote = candidate;

@@ -67,10 +67,15 @@ struct LiveStep {
     std::vector<const Promises*> everybody{};
 };
 
+/// What a mistake costs, the gravest first.
+enum class MistakeCost : std::uint8_t { promiseBroken, promiseAtRisk, progress, harmless };
+
 /// A rule that a step breaks, and how.
 struct RuleViolation {
     Rule rule{};
     Text text{};
+    /// Only where the step tells more than its rule.
+    std::optional<MistakeCost> cost{};
 };
 
 /// Judges a step, and notes what the server has promised in it.

@@ -25,7 +25,7 @@ private:
 
     // StepCheck.cpp: Figure 2.
     static const AppendEntries* appendOf(const SentMessage* letter);
-    void report(Rule rule, const char* text, std::vector<std::string> more);
+    void report(Rule rule, const char* text, std::vector<std::string> more, std::optional<MistakeCost> cost = {});
     void reportOldLeader(const Message& request);
     void lookAtStart();
     void countVote();

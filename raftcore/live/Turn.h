@@ -70,6 +70,7 @@ private:
     const SentMessage* arrived_ = nullptr;
     bool isStart_ = false;
     Observation seen_;
+    StepNote note_;
 };
 
 } // namespace raft

@@ -70,6 +70,7 @@ Action LiveRun::Turn::observed(EventKind kind) {
         guest(id).since = host.clock.at(time_);
     }
     run_.states_.push_back(guests_);
+    run_.notes_.push_back(note_);
     seen_.live->token = static_cast<std::uint32_t>(run_.states_.size());
     return action::Observe{server_, Shared<Observation>(std::move(seen_))};
 }
@@ -78,6 +79,7 @@ void LiveRun::Turn::reportState(LiveDetails& details) {
     LiveOutput& output = *output_;
     Guest& own = guest(server_);
     run_.tree_.setEvent(own.point, cluster_.eventCount());
+    note_ = {arrived_, {}, isStart_, !(own.disk == output.disk), !output.trouble.empty()};
     own.disk = output.disk;
     seen_.text = output.printed;
     // The last state of a process that has ended is incomplete, so keep the previous one.
@@ -105,6 +107,7 @@ void LiveRun::Turn::reportState(LiveDetails& details) {
     if (const std::optional<RuleViolation> violation = refereed(step, own.promises)) {
         details.remark = violation->text.in(run_.say_);
         details.breaks = ruleText(violation->rule).id;
+        note_.violation = Shared(*violation);
     }
     seen_.state = output.state;
     own.applied = run_.traits_.tellsApplied ? own.promises.applied

@@ -49,6 +49,7 @@ type field struct {
 var (
 	mutexType    = reflect.TypeOf((*sync.Mutex)(nil)).Elem()
 	rwMutexType  = reflect.TypeOf((*sync.RWMutex)(nil)).Elem()
+	condType     = reflect.TypeOf((*sync.Cond)(nil)).Elem()
 	lockerType   = reflect.TypeOf((*sync.Locker)(nil)).Elem()
 	stringerType = reflect.TypeOf((*fmt.Stringer)(nil)).Elem()
 	listType     = reflect.TypeOf(list.List{})

@@ -26,6 +26,8 @@ import (
 // none can clash with one of the lab's.
 var Raftarium struct {
 	Call      func(to int, method string, args interface{}, reply interface{}) bool
+	Spins     func(place string)
+	Holds     func(lock interface{})
 	In        *raftariumBufio.Reader
 	Out       raftariumIO.Writer
 	StartLine []byte
@@ -84,6 +86,7 @@ func (p raftariumPipe) Write(data []byte) (int, error) {
 var raftariumStdout raftariumOS.File
 
 func init() {
+	raftariumDebug.SetMaxStack(16 << 20) // an endless recursion has to end before the host stops waiting
 	raftariumRuntime.GOMAXPROCS(1)
 	raftariumDebug.SetGCPercent(-1) // the main program collects, when everybody is at rest
 

@@ -30,6 +30,9 @@ type service struct {
 	pause  time.Duration
 	asked  chan struct{} // for a snapshot
 
+	overtaken  chan struct{} // by the snapshot of a leader
+	promptTill time.Time
+
 	index       int
 	wasRestored bool
 	busy        bool // it does not read applyCh just now
@@ -110,7 +113,30 @@ func (v *service) apply(index int, command interface{}) {
 	text := appendString([]byte(fmt.Sprintf(`"applied":{"index":%d,"command":`, index)), commandText(command))
 	v.server.emit(-1, append(text, '}'))
 	if v.every > 0 && index%v.every == 0 {
+		v.linger()
 		v.takeSnapshot()
+	}
+}
+
+// A slow service may take long to make its snapshot. The hardest moment for the call is just after a leader's snapshot
+// has arrived, so now and then that of a follower waits for one.
+func (v *service) linger() {
+	const longest, rest = 1500 * time.Millisecond, 500 * time.Millisecond
+	if q := v.server.question; v.pause == 0 || q == nil || q.leads || time.Now().Before(v.promptTill) {
+		return
+	}
+	select {
+	case <-v.overtaken:
+		time.Sleep(v.pause)
+	case <-time.After(longest):
+	}
+	v.promptTill = time.Now().Add(rest)
+}
+
+func (v *service) overtake() {
+	select {
+	case v.overtaken <- struct{}{}:
+	default:
 	}
 }
 

@@ -4,11 +4,14 @@
 package main
 
 import (
+	"fmt"
+	"reflect"
 	"regexp"
 	"runtime"
 	"sort"
 	"strings"
 	"time"
+	"unsafe"
 )
 
 // Longer than the course lets a lost call take.
@@ -24,6 +27,45 @@ type openCall struct {
 type watch struct {
 	calls    []*openCall // the oldest first
 	progress time.Time   // when the service last got something: a slow service holds everything up, but not for ever
+	takers   map[unsafe.Pointer][2]uintptr
+}
+
+// The lab's own lines in a stack, the innermost first.
+func linesIn(stack string) (lines []string) {
+	const most = 3
+	if labFrame == nil { // not at the start, which has to be quick
+		labFrame = regexp.MustCompile(`/(raft1?/[^/\s]+\.go:\d+)`)
+	}
+	for _, frame := range labFrame.FindAllStringSubmatch(stack, -1) {
+		if len(lines) < most && !strings.Contains(frame[1], "/raftarium") {
+			lines = append(lines, frame[1])
+		}
+	}
+	return lines
+}
+
+var labFrame *regexp.Regexp
+
+// Notes who has just taken a lock, and its caller, since many labs lock in a helper.
+func (w *watch) holds(lock interface{}) {
+	var callers [2]uintptr
+	runtime.Callers(3, callers[:])
+	if w.takers == nil {
+		w.takers = map[unsafe.Pointer][2]uintptr{}
+	}
+	w.takers[mutexIn(reflect.ValueOf(lock), 4)] = callers
+}
+
+// Where the Raft's own lock was taken; empty if it is free.
+func (w *watch) holderOf(rf reflect.Value) string {
+	callers, known := w.takers[mutexIn(rf, 4)]
+	stack := ""
+	for frames, more := runtime.CallersFrames(callers[:]), known && isLocked(rf); more; {
+		var frame runtime.Frame
+		frame, more = frames.Next()
+		stack += fmt.Sprintf("%s:%d\n", frame.File, frame.Line)
+	}
+	return strings.Join(linesIn(stack), " ← ")
 }
 
 func (w *watch) call(method string, body func()) {
@@ -53,12 +95,9 @@ type waitingPlace struct {
 
 // Where a goroutine waits, by its stack. The one that holds the lock ranks first, as far as a stack tells: it sends on a
 // channel, or locks deep inside the lab. Most of the others only wait for it.
-func placeOf(stack string, frames *regexp.Regexp) (waitingPlace, bool) {
+func placeOf(stack string) (waitingPlace, bool) {
 	stack = strings.Split(stack, "\ncreated by ")[0]
-	var lines []string
-	for _, frame := range frames.FindAllStringSubmatch(stack, 3) {
-		lines = append(lines, frame[1])
-	}
+	lines := linesIn(stack)
 	for _, kind := range []struct {
 		sign, name string
 		rank       int
@@ -81,12 +120,11 @@ func placeOf(stack string, frames *regexp.Regexp) (waitingPlace, bool) {
 
 func waitingPlaces() string {
 	const most = 5
-	frames := regexp.MustCompile(`/(raft1?/[^/\s]+\.go:\d+)`)
 	stacks := make([]byte, 16<<20)
 	ranks := map[string]int{}
 	var places []string
 	for _, stack := range strings.Split(string(stacks[:runtime.Stack(stacks, true)]), "\n\n") {
-		place, waits := placeOf(stack, frames)
+		place, waits := placeOf(stack)
 		if _, known := ranks[place.text]; waits && !known {
 			ranks[place.text] = place.rank
 			places = append(places, place.text)

@@ -19,27 +19,68 @@ static void dropSignals(QString& text) {
                  QStringLiteral("if false { \\1 }"));
 }
 
-/// A real sleep takes about a millisecond at least. On the virtual clock, a loop that sleeps for some nanoseconds would
-/// run millions of times in each second.
-static void lengthenSleeps(QString& text) {
-    text.replace(goPattern(QStringLiteral(R"((?<![\w.])time\.Sleep(\((?:[^()\n]++|(?1))*\)))")),
-                 QStringLiteral("time.Sleep(func(d time.Duration) time.Duration { "
-                                "if d < time.Millisecond { return time.Millisecond }; return d }\\1)"));
+/// What a file calls a package; empty if it does not import it.
+static QString importedName(const QString& text, const QString& package, const QString& usual) {
+    const auto imported =
+        goPattern(QStringLiteral(R"re(^[ \t]*(?:import\s+)?+(\w*)[ \t]*"%1")re").arg(package)).match(text);
+    return imported.hasMatch() && imported.captured(1).isEmpty() ? usual : imported.captured(1);
+}
+
+/// Turns some names of a package to those in clock.go. `type` keeps the import in use.
+static void redirect(QString& text, const char* package, const char* names, const char* type) {
+    const QString name = importedName(text, QLatin1String(package), QLatin1String(package));
+    const QRegularExpression use = goPattern(QStringLiteral(R"((?<![\w.])%1\.(%2)\b)").arg(name, QLatin1String(names)));
+    if (name.isEmpty() || !text.contains(use))
+        return;
+    text.replace(use, QStringLiteral("raftarium\\1"));
+    text += QStringLiteral("\nvar _ %1.%2\n").arg(name, QLatin1String(type));
+}
+
+static QString placeIn(const QString& path, const QString& text, qsizetype position) {
+    return path + u':' + QString::number(QStringView(text).left(position).count(u'\n') + 1);
+}
+
+/// Makes loops and locks report to probes.go. A loop over a range ends by itself.
+static void addProbes(QString& text, const QString& path) {
+    const QRegularExpression loop = goPattern(
+        QStringLiteral(R"(^[ \t]*\K(?:(?!default)\w+:\s*(?://.*\s*)*)?)"
+                       R"((for\b(?:[&|]\s*\n|(?!\brange\b|//)[^{}()\n]|(\((?:[^()]++|(?2))*\)))*+\{)|^[ \t]*\Kgoto )"));
+    const QString original = text;
+    for (const QRegularExpressionMatch& each : loop.globalMatch(original)) {
+        const QString place = placeIn(path, original, std::max(each.capturedStart(1), each.capturedStart()));
+        const QString probed = each.capturedStart(1) < 0
+                                   ? QStringLiteral(R"(raftariumTurn("%1"); %2)")
+                                   : QStringLiteral(R"(raftariumEnter("%1"); %2 raftariumTurn("%1");)");
+        text.replace(each.capturedStart() + text.size() - original.size(), each.capturedLength(),
+                     probed.arg(place, each.captured()));
+    }
+    text.replace(goPattern(QStringLiteral(R"(^([ \t]*([\w.]+)\.(?:R?Lock|Wait)\(\))(?=[ \t\r]*(?://|$)))")),
+                 QStringLiteral("\\1; raftariumHolds(&\\2)"));
+}
+
+static void adaptRaft(QString& text, const QString& path, bool hasProbes) {
+    redirect(text, "time", "Sleep|Now|Since|Until", "Duration");
+    if (!hasProbes)
+        return;
+    redirect(text, "time", "After|AfterFunc|NewTimer|Timer|NewTicker|Ticker|Tick", "Duration");
+    redirect(text, "context", "WithTimeout|WithDeadline", "Context");
+    addProbes(text, path);
 }
 
 /// The tester's annotations need a connection that only its own servers have. They are printed instead.
 static void printAnnotations(QString& text) {
-    text.replace(goPattern(QStringLiteral(R"(^(func Annotate\w*\([^()]*\) \{))")), QStringLiteral("\\1 return;"));
-    text.replace(goPattern(QStringLiteral(R"(^(func Annotate\w*\((\w+, \w+, \w+)[\w, ]* string\) \{))")),
+    const QString function = QStringLiteral(R"(^(func (?=[A-Z])\w*Annotat\w*\()");
+    text.replace(goPattern(function + QStringLiteral(R"([^()]*\) \{))")), QStringLiteral("\\1 return;"));
+    text.replace(goPattern(function + QStringLiteral(R"([^()]*\) u?int\d* \{))")), QStringLiteral("\\1 return 0;"));
+    text.replace(goPattern(function + QStringLiteral(R"((?:\w+ \w+, )*(\w+(?:, \w+){1,2})[\w, ]* string\) \{))")),
                  QStringLiteral("\\1 println(\\2);"));
 }
 
 /// Turns the calls of math/rand/v2 to the generator of rand.go; false if the file does not import it.
 static bool seedChance(QString& text) {
-    const auto imported = goPattern(QStringLiteral(R"(^[ \t]*(?:import\s+)?+(\w*)[ \t]*"math/rand/v2")")).match(text);
-    if (!imported.hasMatch())
+    const QString name = importedName(text, QStringLiteral("math/rand/v2"), QStringLiteral("rand"));
+    if (name.isEmpty())
         return false;
-    const QString name = imported.captured(1).isEmpty() ? QStringLiteral("rand") : imported.captured(1);
     const QString call = QStringLiteral(R"((?<![\w.])%1\.)").arg(name);
     text.replace(goPattern(call + QStringLiteral(R"(((?:Int|Uint|Float|NormFloat|ExpFloat)\d*N?|Perm|Shuffle)\b)")),
                  QStringLiteral("raftariumChance.\\1"));
@@ -91,26 +132,54 @@ QMap<QString, QString> LabOverlay::files() const {
     for (const char* name : {"server.go", "describe.go", "numbers.go", "service.go", "watch.go"})
         all[QStringLiteral("raftarium/") + QLatin1String(name)] = ownFile(QLatin1String(name));
     all[QStringLiteral("labrpc/raftarium.go")] = ownFile(QStringLiteral("hook.go"));
+    const auto layBeside = [&](const QString& path, const QString& name) {
+        const QRegularExpression clause = goPattern(QStringLiteral(R"(^package \w+)"));
+        all[path.section(u'/', 0, 0) + QStringLiteral("/raftarium_") + name] =
+            ownFile(name).replace(clause, clause.match(textOf(path)).captured());
+    };
+    for (const char* name : {"clock.go", "probes.go"})
+        layBeside(package_ + QStringLiteral("/raft.go"), QLatin1String(name));
     for (const QString& folder : source_.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
         for (const QString& path : sourcesIn(folder)) {
             const QString original = textOf(path);
             QString text = original;
             dropSignals(text);
             if (folder == package_)
-                lengthenSleeps(text);
+                adaptRaft(text, path, hasProbes_);
             if (folder == u"tester1")
                 printAnnotations(text);
             if (folder == u"labrpc") {
                 text.replace(goPattern(QStringLiteral(R"((func\s*\(\w+\s+\*ClientEnd\)\s*)Call\()")),
                              QStringLiteral("\\1callOverNetwork("));
             } else if (seedChance(text)) {
-                const QRegularExpression clause = goPattern(QStringLiteral(R"(^package \w+)"));
-                all[folder + QStringLiteral("/raftarium.go")] =
-                    ownFile(QStringLiteral("rand.go")).replace(clause, clause.match(text).captured());
+                layBeside(path, QStringLiteral("rand.go"));
             }
             if (text != original)
                 all[path] = text;
         }
+    }
+    return all;
+}
+
+raft::CodePlaces LabOverlay::places() const {
+    raft::CodePlaces all;
+    const QRegularExpression field = goPattern(QStringLiteral(R"(\.(\w+)(\[(?:[^][]++|(?2))*\])*)"));
+    for (const QString& path : sourcesIn(package_)) {
+        const QString text = textOf(path).remove(goPattern(QStringLiteral("//.*")));
+        const auto matches = [&text](const char* pattern) {
+            return goPattern(QLatin1String(pattern)).globalMatch(text);
+        };
+        const auto place = [&](const QRegularExpressionMatch& at) {
+            return placeIn(path, text, at.capturedStart(1)).toStdString();
+        };
+        for (const QRegularExpressionMatch& each : matches(R"(^func (?:\(\w+ \*?Raft\) *)?(\w+)\()"))
+            all.functions[each.captured(1).toStdString()] = place(each);
+        for (const QRegularExpressionMatch& each :
+             matches(R"(^[ \t]*(?:if |for )?([\w.][^=;{\n]*?)(?:(?<![=!<>:])=(?!=)|\+\+|--))")) {
+            for (const QRegularExpressionMatch& target : field.globalMatch(each.captured(1)))
+                all.assignments[target.captured(1).toStdString()].push_back(place(each));
+        }
+        all.isHandout = all.isHandout || matches(R"(^func \(\w+ \*Raft\) RequestVote\(.*\{\s*\})").hasNext();
     }
     return all;
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/live/LiveProgram.h"
+
 #include <QDir>
 #include <QMap>
 #include <QString>
@@ -23,6 +25,9 @@ public:
     [[nodiscard]] bool skipsOldEntries() const;
     /// The files that are added or replaced, by their paths. Lines keep their numbers.
     [[nodiscard]] QMap<QString, QString> files() const;
+    /// Changes less of the Raft from now on: its text is not parsed, so a change can break unusual code.
+    void leaveOutProbes() { hasProbes_ = false; }
+    [[nodiscard]] raft::CodePlaces places() const;
 
 private:
     [[nodiscard]] QStringList sourcesIn(const QString& folder) const;
@@ -30,6 +35,7 @@ private:
 
     QDir source_;
     QString package_;
+    bool hasProbes_ = true;
 };
 
 } // namespace raftarium

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/jobs/LiveTest.h"
 
+#include "raftcore/values/Letters.h"
 #include "widgets/jobs/ThreadTeam.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/Catalogue.h"
@@ -92,6 +93,48 @@ TestResults LiveTest::run(Duration faults, std::optional<raft::LabPart> only) {
     return results_;
 }
 
+/// The run with random faults that has this name; nothing for any other name.
+static std::optional<raft::LabSituation> seedNamed(const std::string& name, raft::LabPart part) {
+    constexpr std::string_view kPrefix = "weather-";
+    const auto seed = name.starts_with(kPrefix) ? raft::numberIn(name.substr(kPrefix.size())) : std::nullopt;
+    if (!seed || *seed > raft::kMaximumSeed)
+        return std::nullopt;
+    return raft::LabSituation{name,
+                              {QT_TRANSLATE_NOOP("text", "Random faults, seed %1"), {raft::number(*seed)}},
+                              part,
+                              [=](const raft::TrialSetting& own) { return raft::tryRandomFaults(own, *seed, part); }};
+}
+
+raft::Expected<TestResults> LiveTest::repeat(const std::string& name, std::optional<raft::LabPart> part) {
+    const auto begin = Clock::now();
+    const raft::LiveTraits traits = program_->traits();
+    const raft::LabPart last = traits.takesSnapshots ? raft::LabPart::snapshots : raft::LabPart::persistence;
+    std::optional<raft::LabSituation> wanted = seedNamed(name, std::min(part.value_or(last), last));
+    std::vector<std::string> names;
+    for (const auto& [own, situations] : situationsByPart(traits)) {
+        for (const raft::LabSituation& each : situations) {
+            if (own == part.value_or(own) && each.name == name)
+                wanted = each;
+            if (own == part.value_or(own) && each.obstacle.empty())
+                names.push_back(each.name);
+        }
+    }
+    names.emplace_back("weather-SEED");
+    if (!wanted)
+        return raft::failure(
+            {}, {"there is no situation \"%1\"%2", {name, part ? " in part " + raft::letterOf(*part) : ""}},
+            {"allowed: %1", {raft::listOf(names)}});
+    raft::TrialSetting own = setting();
+    own.keepsRun = true;
+    add(playSituation(*wanted, own));
+    results_.situations = 1;
+    for (const raft::Text& each : raft::whatIsUnchecked(traits, wanted->part))
+        results_.unchecked.push_back(each.in(logWording()));
+    results_.seconds = Duration(Clock::now() - begin).count();
+    results_.wasStopped = !keepRunning_();
+    return results_;
+}
+
 raft::Trial LiveTest::playSituation(const raft::LabSituation& situation, raft::TrialSetting own) {
     const auto begin = Clock::now();
     const bool isLeftOut = slow_ >= kMostWaits;
@@ -154,7 +197,10 @@ void LiveTest::playRandomFaults(Duration faults, raft::LabPart part) {
             own.keepRunning = [&] { return isWithin(std::chrono::minutes(1)); };
             raft::Trial trial = raft::tryRandomFaults(own, next++, part);
             const bool isJudged = trial.outcome != TrialOutcome::gaveUp;
-            if (trial.failure && !hasFailed.exchange(true))
+            // Only the first failure is reported, so a later one is not counted either.
+            if (trial.failure && hasFailed.exchange(true))
+                break;
+            if (trial.failure)
                 add(std::move(trial));
             const std::scoped_lock lock(mutex_);
             results_.seeds += isJudged ? 1 : 0;

@@ -27,6 +27,9 @@ public:
     /// Random faults run for `faults`, or until a seed has failed and been shrunk; zero skips them. Without a part, all
     /// are played.
     TestResults run(Duration faults, std::optional<raft::LabPart> only = {});
+    /// Plays one situation, and keeps its run. Only "weather-" and a seed needs a part, without which it gets the last
+    /// one that applies. An error lists the names.
+    raft::Expected<TestResults> repeat(const std::string& name, std::optional<raft::LabPart> part = {});
 
 private:
     using Clock = std::chrono::steady_clock;

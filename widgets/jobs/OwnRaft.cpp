@@ -58,11 +58,14 @@ public:
                             {"GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1,randseednop=0"}};
         if (overlay_.skipsOldEntries())
             launch.environment.emplace_back("RAFTARIUM_SKIPS_OLD_ENTRIES=1");
-        auto program = startProgram(launch, {}, place_, keepRunning);
+        const raft::CodePlaces places = overlay_.places();
+        auto program = startProgram(launch, {}, place_, keepRunning, places);
         if (program && (*program)->traits().wantsNumbers) {
             launch.environment.emplace_back("RAFTARIUM_NUMBERS=1");
-            program = startProgram(launch, {}, place_, keepRunning);
+            program = startProgram(launch, {}, place_, keepRunning, places);
         }
+        if (!program && places.isHandout)
+            return tl::unexpected(Problems{sayText(places.firstStep()), sayText(program.error().problem)});
         return program.map_error(&LabBuild::notStarted);
     }
 
@@ -91,7 +94,11 @@ private:
             launch.environment.push_back("GOPATH=" + systemName(QFileInfo(source_.path()).path()));
         if (!layOver())
             return {tr("Nothing can be written to %1.").arg(QDir::tempPath())};
-        return runGo(launch, keepRunning);
+        const Problems problems = runGo(launch, keepRunning);
+        if (problems.isEmpty())
+            return {};
+        overlay_.leaveOutProbes();
+        return layOver() ? runGo(launch, keepRunning) : problems;
     }
 
     Problems runGo(raft::Launch launch, const std::function<bool()>& keepRunning) const {
@@ -119,7 +126,8 @@ private:
             const QString copy = QStringLiteral(R"((?m)^\t?\K.*?%1/%2\.go)").arg(folder, QString::number(i));
             errors.replace(QRegularExpression(copy), paths[i]);
         }
-        return errors;
+        return errors.replace(QRegularExpression(QStringLiteral(R"(\braftarium(Sleep|Now|Since|Until)\b)")),
+                              QStringLiteral("time.\\1"));
     }
 
     [[nodiscard]] bool layOver() const {

@@ -7,6 +7,7 @@
 
 #include <QRegularExpression>
 #include <deque>
+#include <span>
 
 // Exchanges lines with processes, and gives up on those that misbehave.
 
@@ -49,11 +50,19 @@ std::string causeOfExit(const std::string& printed) {
     return raft::printable(raft::shortened(printed.substr(begin, printed.find('\n', begin) - begin), kLongest));
 }
 
-/// The first frame of a panic that is in a lab's Raft, as file and line; empty if there is none.
-std::string placeOfPanic(const std::string& printed) {
-    const QRegularExpression frame(QStringLiteral(R"((?:panic|fatal error): .*?\n\t[^\n]*/(raft1?/[^/\s]+\.go:\d+))"),
+/// The innermost frames of a panic that are in a lab's Raft, as file and line.
+std::vector<std::string> placesOfPanic(const std::string& printed) {
+    constexpr std::size_t kMost = 4;
+    const QString frame = QStringLiteral(R"(\n\t[^\n]*/(raft1?/(?!raftarium)[^/\s]+\.go:\d+))");
+    const QRegularExpression stack(QStringLiteral(R"((?:panic|fatal error): .*?(%1.*?)(?:\n\n|\z))").arg(frame),
                                    QRegularExpression::DotMatchesEverythingOption);
-    return frame.match(QString::fromStdString(printed)).captured(1).toStdString();
+    std::vector<std::string> places;
+    for (const QRegularExpressionMatch& each :
+         QRegularExpression(frame).globalMatch(stack.match(QString::fromStdString(printed)).captured(1))) {
+        if (places.size() < kMost)
+            places.push_back(each.captured(1).toStdString());
+    }
+    return places;
 }
 
 /// What all servers of a program share.
@@ -61,6 +70,7 @@ struct ProgramSetup {
     raft::Launch launch;
     AnswerLimits limits;
     std::shared_ptr<void> kept;
+    raft::CodePlaces places;
     raft::Dialect dialect{};
 };
 
@@ -197,9 +207,12 @@ private:
         if (!process_.hasBegun())
             return true;
         printed_ += raft::withoutColours(withoutHeaders(process_.takeErrors()));
-        if (const std::string place = setup_->dialect.traits.isLab ? placeOfPanic(printed_) : ""; !place.empty()) {
-            trouble_ = {QT_TRANSLATE_NOOP("text", "It ended at %1:"), {place}};
+        if (const auto places = placesOfPanic(setup_->places.functions.empty() ? "" : printed_); !places.empty()) {
+            trouble_ = {QT_TRANSLATE_NOOP("text", "It ended at %1:"), {places.front()}};
             trouble_.next.push_back({"%1", {causeOfExit(printed_)}});
+            if (places.size() > 1)
+                trouble_.next.push_back({QT_TRANSLATE_NOOP("text", "(called from %1)."),
+                                         {raft::listOf(std::span(places).subspan(1), " ← ")}});
             if (setup_->dialect.isLearning && printed_.find("is string, not int") != std::string::npos)
                 setup_->dialect.traits.wantsNumbers = true;
             return true;
@@ -234,6 +247,7 @@ public:
     explicit ProcessProgram(std::shared_ptr<ProgramSetup> setup) : setup_(std::move(setup)) {}
 
     [[nodiscard]] raft::LiveTraits traits() const override { return setup_->dialect.traits; }
+    [[nodiscard]] const raft::CodePlaces* places() const override { return &setup_->places; }
     [[nodiscard]] std::unique_ptr<raft::LiveServer> start() const override {
         return std::make_unique<ProcessServer>(setup_);
     }
@@ -263,11 +277,10 @@ raft::Text tryToStart(const std::shared_ptr<ProgramSetup>& setup, const std::fun
 
 } // namespace
 
-raft::Expected<std::shared_ptr<const raft::LiveProgram>> startProgram(const raft::Launch& launch,
-                                                                      const AnswerLimits& limits,
-                                                                      std::shared_ptr<void> kept,
-                                                                      const std::function<bool()>& keepRunning) {
-    const auto setup = std::make_shared<ProgramSetup>(ProgramSetup{launch, limits, std::move(kept)});
+raft::Expected<std::shared_ptr<const raft::LiveProgram>>
+startProgram(const raft::Launch& launch, const AnswerLimits& limits, std::shared_ptr<void> kept,
+             const std::function<bool()>& keepRunning, const raft::CodePlaces& places) {
+    const auto setup = std::make_shared<ProgramSetup>(ProgramSetup{launch, limits, std::move(kept), places});
     const auto begin = raft::ChildProcess::Clock::now();
     if (raft::Text trouble = tryToStart(setup, keepRunning); !trouble.empty()) {
         // Some implementations, such as etcd, use 0 for "no server".

@@ -26,9 +26,8 @@ inline constexpr const char* kUnfinishedAnswer =
 
 /// Probes a program that speaks the JSON lines protocol in a short run, to detect its traits. The error says why none
 /// of its servers can be started. `kept` lives as long as the program, and can be null.
-raft::Expected<std::shared_ptr<const raft::LiveProgram>> startProgram(const raft::Launch& launch,
-                                                                      const AnswerLimits& limits = {},
-                                                                      std::shared_ptr<void> kept = nullptr,
-                                                                      const std::function<bool()>& keepRunning = {});
+raft::Expected<std::shared_ptr<const raft::LiveProgram>>
+startProgram(const raft::Launch& launch, const AnswerLimits& limits = {}, std::shared_ptr<void> kept = nullptr,
+             const std::function<bool()>& keepRunning = {}, const raft::CodePlaces& places = {});
 
 } // namespace raftarium

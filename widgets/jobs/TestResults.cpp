@@ -39,6 +39,8 @@ raft::Text TestResults::summaryOf(raft::LabPart part) const {
                         : outcome == TrialOutcome::failed
                             ? QT_TRANSLATE_NOOP("text", "Part %1 – failed; %2 of %3 passed")
                             : QT_TRANSLATE_NOOP("text", "Part %1 – not finished; %2 of %3 passed");
+    if (outcome == TrialOutcome::failed && judged == passed)
+        words = QT_TRANSLATE_NOOP("text", "Part %1 – failed only with random faults; %2 of %3 situations passed");
     return {words,
             {raft::asWords(raft::titleOf(part).source.c_str()), raft::number(passed),
              raft::number(judged + count(TrialOutcome::gaveUp, part))}};
@@ -60,14 +62,50 @@ std::map<std::string, std::vector<std::string>> TestResults::byReason(TrialOutco
     return names;
 }
 
-/// Lower is better: first a wrong step, then one that breaks a promise, then a scenario about the rule, then a short
-/// one.
+std::size_t TestResults::seedsFailed() const {
+    return static_cast<std::size_t>(std::count_if(
+        trials.begin(), trials.end(), [](const raft::Trial& each) { return each.isWeather && each.failure; }));
+}
+
+static std::size_t serversIn(const raft::Trial* trial) { return trial->timeline->configuration().servers.size(); }
+
+static const raft::Trial* gravestOf(const Finding& finding) {
+    return *std::min_element(finding.begin(), finding.end(),
+                             [](const auto* a, const auto* b) { return a->failure->cost < b->failure->cost; });
+}
+
+raft::MistakeCost costOf(const Finding& finding) { return gravestOf(finding)->failure->cost; }
+
+raft::Text headingOf(raft::MistakeCost cost) {
+    constexpr std::array kHeadings{
+        QT_TRANSLATE_NOOP("text", "A promise was broken"), QT_TRANSLATE_NOOP("text", "A promise can break"),
+        QT_TRANSLATE_NOOP("text", "Progress can stop"), QT_TRANSLATE_NOOP("text", "A harmless departure")};
+    return kHeadings[static_cast<std::size_t>(cost)];
+}
+
+raft::Text consequenceOf(const Finding& finding) {
+    const raft::Trial* gravest = gravestOf(finding);
+    const raft::Failure& failure = *gravest->failure;
+    raft::Text text{gravest == finding.front() ? "%2" : QT_TRANSLATE_NOOP("text", "In the situation %1: %2"),
+                    {gravest->name, failure.consequence}};
+    if (failure.cost == raft::MistakeCost::promiseAtRisk)
+        text.next.emplace_back(QT_TRANSLATE_NOOP("text", "That did not happen in these runs."));
+    const bool counts = failure.rule == raft::Rule::candidates2 || failure.rule == raft::Rule::leaders4;
+    if (counts &&
+        std::all_of(finding.begin(), finding.end(), [](const auto* each) { return serversIn(each) % 2 == 0; }))
+        text.next.emplace_back(QT_TRANSLATE_NOOP("text", "It was seen only with an even number of servers."));
+    return text;
+}
+
+/// Lower is better: first a step that does harm, then few servers, a broken promise, a scenario about the rule, and few
+/// events.
 static auto rankOf(const raft::Trial* trial) {
     const raft::Failure& failure = *trial->failure;
     bool isAboutIt = false;
     for (const raft::Defect defect : failure.rule ? raft::defectsAbout(*failure.rule) : std::vector<raft::Defect>())
         isAboutIt = isAboutIt || trial->name == raft::mistakeOf(defect).scenario;
-    return std::tuple(failure.isStall, !failure.rule && failure.property, !failure.property, !isAboutIt, failure.event);
+    return std::tuple(failure.cost == raft::MistakeCost::harmless, failure.isStall, !failure.rule && failure.property,
+                      serversIn(trial), !failure.property, !isAboutIt, failure.event);
 }
 
 std::vector<Finding> TestResults::findings() const {
@@ -84,6 +122,8 @@ std::vector<Finding> TestResults::findings() const {
         });
         (same == groups.end() ? groups.emplace_back() : *same).push_back(each);
     }
+    std::stable_sort(groups.begin(), groups.end(),
+                     [](const Finding& a, const Finding& b) { return costOf(a) < costOf(b); });
     return groups;
 }
 
@@ -110,6 +150,13 @@ static QJsonObject failureJson(const raft::Trial& trial) {
             {QStringLiteral("text"), QString::fromStdString(failure.text)}};
 }
 
+static QJsonArray textsJson(const auto& texts) {
+    QJsonArray list;
+    for (const std::string& each : texts)
+        list.append(QString::fromStdString(each));
+    return list;
+}
+
 static QJsonArray findingsJson(const std::vector<Finding>& findings) {
     QJsonArray list;
     for (const Finding& finding : findings) {
@@ -118,15 +165,15 @@ static QJsonArray findingsJson(const std::vector<Finding>& findings) {
             names.append(QString::fromStdString(each->name));
         QJsonObject example = failureJson(*finding.front());
         example[u"scenarios"] = names;
+        constexpr std::array kCosts{"promiseBroken", "promiseAtRisk", "progress", "harmless"};
+        example[u"cost"] = QLatin1String(kCosts[static_cast<std::size_t>(costOf(finding))]);
+        example[u"consequence"] = QString::fromStdString(consequenceOf(finding).english());
+        const raft::FailureDiagnosis& diagnosis = finding.front()->failure->diagnosis;
+        example[u"handler"] = QString::fromStdString(diagnosis.handler);
+        example[u"details"] = textsJson(diagnosis.lines);
+        example[u"logs"] = textsJson(diagnosis.logs);
         list.append(example);
     }
-    return list;
-}
-
-static QJsonArray textsJson(const auto& texts) {
-    QJsonArray list;
-    for (const std::string& each : texts)
-        list.append(QString::fromStdString(each));
     return list;
 }
 
@@ -161,6 +208,7 @@ QByteArray TestResults::json() const {
     all[u"parts"] = outcomes;
     if (seeds + seedsGivenUp > 0) {
         all[u"seeds"] = static_cast<qint64>(seeds);
+        all[u"seedsFailed"] = static_cast<qint64>(seedsFailed());
         all[u"seedsGivenUp"] = static_cast<qint64>(seedsGivenUp);
     }
     return QJsonDocument(all).toJson(QJsonDocument::Compact);
@@ -175,6 +223,8 @@ QByteArray TestResults::junit() const {
                                : failure->property ? raft::propertyText(*failure->property).id
                                                    : "process";
             cases.push_back({words(each.name), QLatin1String(kind), words(failure->text)});
+            for (const std::string& line : failure->diagnosis.lines)
+                cases.back().text += u'\n' + words(line);
         } else if (each.outcome == TrialOutcome::passed) {
             cases.push_back({words(each.name)});
         } else {

@@ -12,8 +12,15 @@
 
 namespace raftarium {
 
-/// Failed trials that look like one bug; the best example comes first.
+/// Failed trials that look like one bug; the smallest comes first.
 using Finding = std::vector<const raft::Trial*>;
+
+/// The cost of its gravest failure.
+raft::MistakeCost costOf(const Finding& finding);
+/// "A promise can break".
+raft::Text headingOf(raft::MistakeCost cost);
+/// What has followed from it, or can follow.
+raft::Text consequenceOf(const Finding& finding);
 
 /// What a test has found so far.
 struct TestResults {
@@ -42,6 +49,9 @@ struct TestResults {
     }
     /// The names of the situations with this outcome, by their reasons.
     [[nodiscard]] std::map<std::string, std::vector<std::string>> byReason(raft::TrialOutcome outcome) const;
+    /// How many of `seeds` have failed.
+    [[nodiscard]] std::size_t seedsFailed() const;
+    /// The gravest first.
     [[nodiscard]] std::vector<Finding> findings() const;
     /// The failed trials: the best example of each finding, and then the others.
     [[nodiscard]] std::vector<const raft::Trial*> failed() const;

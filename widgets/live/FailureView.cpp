@@ -9,6 +9,7 @@
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/JoinedText.h"
 
+#include <QFontDatabase>
 #include <algorithm>
 
 // Small stages, each with a few words.
@@ -83,6 +84,28 @@ static QLabel* paragraph(const char* name, const QString& text, const char* styl
     return label;
 }
 
+static void addDiagnosis(QVBoxLayout& column, const raft::FailureDiagnosis& diagnosis) {
+    if (!diagnosis.handler.empty())
+        column.addWidget(
+            paragraph("failureHandler", FailureView::tr("Handler: %1").arg(QString::fromStdString(diagnosis.handler))));
+    if (!diagnosis.logs.empty()) {
+        column.addWidget(paragraph("failureLogsCaption", translatedTemplate(raft::kLogsCaption), "quiet"));
+        QLabel* logs = paragraph("failureLogs", QString::fromStdString(raft::listOf(diagnosis.logs, "\n")));
+        QFont font;
+        font.setFamilies(QFontDatabase::systemFont(QFontDatabase::FixedFont).families());
+        logs->setFont(font);
+        column.addWidget(logs);
+    }
+    auto* lines = new QVBoxLayout;
+    lines->setSpacing(2);
+    column.addLayout(lines);
+    for (const std::string& line : diagnosis.lines) {
+        QLabel* label = paragraph("failureDetail", QString::fromStdString(line).trimmed());
+        label->setIndent(line.starts_with(' ') ? 16 : 0);
+        lines->addWidget(label);
+    }
+}
+
 FailureView::FailureView(const Finding& finding, const ViewState& view, QWidget* parent) : QWidget(parent) {
     const raft::Trial& trial = *finding.front();
     const raft::Failure& failure = *trial.failure;
@@ -90,6 +113,8 @@ FailureView::FailureView(const Finding& finding, const ViewState& view, QWidget*
     column->setContentsMargins(4, 0, 4, 4);
 
     column->addWidget(paragraph("failureText", QString::fromStdString(failure.text), "heading"));
+    column->addWidget(
+        paragraph("failureCost", labelled(sayText(headingOf(costOf(finding))), sayText(consequenceOf(finding)))));
     if (failure.rule) {
         const QString sentence = translatedTemplate(raft::ruleText(*failure.rule).sentence);
         column->addWidget(paragraph("failureRule", labelled(breachOf(failure), sentence)));
@@ -108,6 +133,7 @@ FailureView::FailureView(const Finding& finding, const ViewState& view, QWidget*
         tr("Situations with this failure: %1. Shown here: %2").arg(finding.size()).arg(titles.front()), "quiet");
     seen->setToolTip(titles.join(u'\n'));
     column->addWidget(seen);
+    addDiagnosis(*column, failure.diagnosis);
     auto* frames = new FlowLayout(8);
     column->addLayout(frames);
     int number = 0;

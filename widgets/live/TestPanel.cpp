@@ -189,8 +189,10 @@ void TestPanel::fillList() {
         for (const Finding& finding : results_.findings()) {
             const raft::Failure& failure = *finding.front()->failure;
             constexpr std::size_t kLongest = 110;
-            auto* item = new QListWidgetItem(
-                QStringLiteral("× ") + QString::fromStdString(raft::shortened(failure.text, kLongest)), list_);
+            auto* item = new QListWidgetItem(QStringLiteral("× ") +
+                                                 QString::fromStdString(raft::shortened(failure.text, kLongest)) +
+                                                 u'\n' + sayText(headingOf(costOf(finding))),
+                                             list_);
             item->setData(Qt::UserRole, QString::fromStdString(failure.cause));
             item->setData(kExamples, static_cast<int>(finding.size()));
             item->setForeground(toQColor(view_.theme().danger));

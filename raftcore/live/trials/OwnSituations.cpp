@@ -36,12 +36,14 @@ void calmCluster(SituationRunner& run) {
     int requests = 0;
     int hasty = 0;
     Text last;
+    ServerId candidate = 0;
     run.watch([&](const Message& sent) {
         requests += sent.isReply() ? 0 : 1;
         if (sent.kind() == MessageKind::appendEntriesReply)
             heard[sent.from] = run.now().now();
         if (sent.kind() != MessageKind::requestVote || run.termOf(sent.from) <= term)
             return;
+        candidate = sent.from;
         term = run.termOf(sent.from);
         const Time silence = run.now().now() - heard[sent.from];
         hasty += silence < tooSoon ? 1 : 0;
@@ -50,7 +52,7 @@ void calmCluster(SituationRunner& run) {
     });
     // Once can be a timer that had run out just before.
     if (run.wait([&] { return hasty >= 3; }, kSeconds * kOneSecond))
-        run.fail(Rule::electionTimer, last);
+        run.fail(Rule::electionTimer, last, candidate);
     run.watch({});
     if (term != first)
         run.remark(QT_TRANSLATE_NOOP("text", "The term changes although nothing fails: heartbeats are too rare for the "
@@ -84,7 +86,8 @@ void oldRequests(SituationRunner& run) {
         run.fail(Rule::electionTimer,
                  {QT_TRANSLATE_NOOP("text", "%1 has not heard from its leader for 10 s, and starts no election: each "
                                             "%2 of an old term restarts its timer."),
-                  {run.now().nameOf(trio.first), messageKindName(old.kind())}});
+                  {run.now().nameOf(trio.first), messageKindName(old.kind())}},
+                 trio.first);
 }
 
 /// Whatever order a server calls the others in, some round has an unreachable one first.
@@ -169,7 +172,17 @@ void leadsAgain(SituationRunner& run) {
     run.agree(run.allBut(old));
     run.recover();
     run.act(action::Timeout{old});
+    run.expect(run.settle().leader == old);
     run.commit(run.all(), 2);
+}
+
+/// Neither half may commit or elect.
+void twoHalves(SituationRunner& run) {
+    const Trio trio = run.settle();
+    run.act(action::Partition{{{trio.leader, trio.first}}});
+    run.submit(trio.leader, 1);
+    run.act(action::Timeout{trio.second});
+    run.pass(kOneSecond / 2);
 }
 
 void allCrash(SituationRunner& run) {
@@ -210,6 +223,7 @@ constexpr OwnSituation kOwnSituations[] = {
      {.applyPause = kSlowService}},
     {"long-logs-differ", QT_TRANSLATE_NOOP("text", "Long logs that differ"), LabPart::log, longLogsDiffer},
     {"leads-again", QT_TRANSLATE_NOOP("text", "A deposed leader leads again"), LabPart::log, leadsAgain},
+    {"two-halves", QT_TRANSLATE_NOOP("text", "Four servers are split into halves"), LabPart::log, twoHalves, {}, 4},
     {"basics", QT_TRANSLATE_NOOP("text", "A command, and a crash of all servers"), LabPart::persistence, allCrash},
     {"only-the-leaders-copy", QT_TRANSLATE_NOOP("text", "Only the leader's copy of an entry is left"),
      LabPart::persistence, oneCopyIsLeft<true>},
@@ -222,7 +236,7 @@ Trial tryOwn(const OwnSituation& own, const TrialSetting& setting) {
     cluster.surroundings = own.surroundings;
     SituationRunner run(setting, cluster, own.part);
     own.steps(run);
-    run.recover();
+    run.conclude();
     return run.finish();
 }
 

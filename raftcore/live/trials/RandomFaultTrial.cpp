@@ -24,7 +24,8 @@ public:
         constexpr std::uint32_t kLoss = kCertain / 10;
         if (part == LabPart::snapshots)
             cluster_.surroundings.snapshotEvery = static_cast<std::uint32_t>(1 + seed % 5);
-        if (seed % 3 == 0)
+        // A slow service also calls Snapshot late.
+        if (seed % 3 == 0 || (part == LabPart::snapshots && seed % 3 == 2))
             cluster_.surroundings.applyPause = kSlowService / 3;
         if (seed % 4 >= 2)
             cluster_.timing.link = {{5'000, 30'000}, kLoss};
@@ -84,7 +85,7 @@ private:
     }
 
     Trial finish(TrialRunner& runner) const {
-        runner.recover();
+        runner.conclude();
         const Text title{QT_TRANSLATE_NOOP("text", "Random faults, seed %1"), {number(cluster_.seed)}};
         Trial trial = runner.finish();
         trial.name = "weather-" + number(cluster_.seed);

@@ -10,10 +10,22 @@ namespace {
 
 /// Snapshots only where a situation asks for one.
 constexpr Surroundings kOnRequest{kMaximumSnapshotEntries};
+constexpr Surroundings kSlowOnRequest{kMaximumSnapshotEntries, kSlowService};
+constexpr Time kLongestApplying = 2'000'000;
 
 void compact(SituationRunner& run, const ServerSet& group) {
+    bool isTaken = false;
     for (const ServerId id : group)
-        run.act(action::TakeSnapshot{id});
+        isTaken = run.act(action::TakeSnapshot{id}) || isTaken;
+    run.expect(isTaken);
+}
+
+Index appliedBy(const SituationRunner& run, ServerId id) { return run.now().server(id).lastApplied; }
+
+/// True also if the logs are not understood: the result says by itself what that leaves unchecked.
+bool reachesBeyondSnapshot(const SituationRunner& run, ServerId id, ServerId leader) {
+    return !run.knows(part::kLog) ||
+           run.now().server(id).persistent.log.lastIndex() > run.now().findHost(leader)->knowledge->covered;
 }
 
 /// Cuts the first follower off, and slows its clock, so that it starts no election.
@@ -27,7 +39,8 @@ Trio leaveOneBehind(SituationRunner& run) {
 
 /// The others go on, and discard what the first follower needs.
 void moveOn(SituationRunner& run, const Trio& trio, int commands) {
-    run.commit(run.allBut(trio.first), commands);
+    if (commands > 0)
+        run.commit(run.allBut(trio.first), commands);
     compact(run, run.allBut(trio.first));
     // Until all earlier entries on the link are lost.
     run.pass(kSlowService / 2);
@@ -107,12 +120,12 @@ void entriesAcrossSnapshot(SituationRunner& run) {
     run.agree(run.all());
     run.act(action::Cut{trio.first, trio.leader, true});
     run.submit(trio.leader, 3);
-    run.pass(10 * kSlowService);
-    run.act(action::TakeSnapshot{trio.first});
+    const Index before = appliedBy(run, trio.first);
+    run.wait([&] { return appliedBy(run, trio.first) >= before + 3; }, kLongestApplying);
+    run.expect(appliedBy(run, trio.first) > before && run.act(action::TakeSnapshot{trio.first}));
     run.submit(trio.leader, 2);
     run.pass(5 * kSlowService);
-    // Many followers refuse such entries, and wait for the snapshot that the leader takes sooner or later.
-    compact(run, run.all());
+    run.expect(run.now().leader() == trio.leader);
 }
 
 void electionWithEmptyLogs(SituationRunner& run) {
@@ -155,18 +168,25 @@ void snapshotIsPassedOn(SituationRunner& run) {
     run.act(action::Stop{trio.second});
     run.agree(run.allBut(trio.second));
     run.act(action::Timeout{trio.first});
-    run.elect(run.allBut(trio.second));
+    run.expect(run.elect(run.allBut(trio.second)) == trio.first);
 }
 
+/// The leader's snapshot ends `ahead` entries after a batch, and arrives while the follower's service is busy with the
+/// second entry. With `isTaken`, the service then calls Snapshot for that entry.
+template <int entries, int ahead, bool isTaken>
 void snapshotDuringBatch(SituationRunner& run) {
     const Trio trio = leaveOneBehind(run);
-    run.commit(run.allBut(trio.first), 6);
+    run.commit(run.allBut(trio.first), entries);
     const std::uint64_t batch = run.hold(MessageKind::appendEntries, trio.leader, trio.first);
-    moveOn(run, trio, 2);
+    moveOn(run, trio, ahead);
     const std::uint64_t snapshot = holdSnapshot(run, trio);
+    const Index before = appliedBy(run, trio.first);
+    const Term term = run.termOf(trio.first);
     run.act(action::Clock{trio.first, kTrueSpeed});
     run.release(batch);
-    run.pass(kSlowService + kSlowService / 3);
+    run.expect(run.wait([&] { return appliedBy(run, trio.first) > before; }, kLongestApplying));
+    run.pass(kSlowService / 2);
+    run.expect(run.termOf(trio.first) == term && (!isTaken || run.act(action::TakeSnapshot{trio.first})));
     run.release(snapshot);
 }
 
@@ -177,6 +197,7 @@ void contradictingSnapshot(SituationRunner& run) {
     run.submit(old, 6);
     run.commit(run.allBut(old), 2);
     compact(run, run.allBut(old));
+    run.expect(reachesBeyondSnapshot(run, old, old % 3 + 1));
 }
 
 /// The follower gets entries beyond the snapshot first, and does not know that any of them is committed.
@@ -197,6 +218,7 @@ void matchingSnapshot(SituationRunner& run) {
     run.act(action::TakeSnapshot{trio.leader});
     const std::uint64_t snapshot = holdSnapshot(run, trio);
     run.release(entries);
+    run.expect(reachesBeyondSnapshot(run, trio.first, trio.leader));
     run.release(snapshot);
 }
 
@@ -205,6 +227,7 @@ void oldLeadersSnapshot(SituationRunner& run) {
     moveOn(run, trio, 2);
     const std::uint64_t snapshot = holdSnapshot(run, trio);
     run.act(action::Timeout{trio.first});
+    run.expect(run.termOf(trio.first) > run.termOf(trio.leader));
     run.release(snapshot);
 }
 
@@ -239,11 +262,16 @@ constexpr OwnSituation kSnapshotSituations[] = {
      twoCrashes, kOnRequest},
     {"snapshot-is-passed-on", QT_TRANSLATE_NOOP("text", "A snapshot is sent after a restart, and passed on"), kD,
      snapshotIsPassedOn, kOnRequest, 5},
-    {"snapshot-during-a-batch",
-     QT_TRANSLATE_NOOP("text", "A snapshot arrives while entries are being applied"),
-     kD,
-     snapshotDuringBatch,
-     {kMaximumSnapshotEntries, kSlowService}},
+    {"snapshot-during-a-batch", QT_TRANSLATE_NOOP("text", "A snapshot arrives while entries are being applied"), kD,
+     snapshotDuringBatch<6, 2, false>, kSlowOnRequest},
+    {"snapshot-call-is-overtaken",
+     QT_TRANSLATE_NOOP("text", "The service calls Snapshot after a newer one has arrived"), kD,
+     snapshotDuringBatch<2, 2, true>, kSlowOnRequest},
+    {"snapshot-call-in-a-batch", QT_TRANSLATE_NOOP("text", "The service calls Snapshot late, while more entries wait"),
+     kD, snapshotDuringBatch<4, 1, true>, kSlowOnRequest},
+    {"snapshot-call-for-the-same-index",
+     QT_TRANSLATE_NOOP("text", "The service calls Snapshot after the same one has arrived"), kD,
+     snapshotDuringBatch<2, 0, true>, kSlowOnRequest},
     {"contradicting-snapshot", QT_TRANSLATE_NOOP("text", "A snapshot contradicts a longer log"), kD,
      contradictingSnapshot, kOnRequest},
     {"matching-snapshot", QT_TRANSLATE_NOOP("text", "A snapshot matches a longer log"), kD, matchingSnapshot,

@@ -11,7 +11,7 @@ namespace raft {
 void TrialRunner::stall(const ServerSet& group, const std::optional<Command>& command) {
     if (failure_ || (!isFlooded() && !goesOn()))
         return;
-    RuleViolation why = whyStalled(group, command);
+    Stall why = whyStalled(group, command);
     EventIndex event = now().eventCount() - 1;
     const auto most = std::max_element(refusals_.begin(), refusals_.end(),
                                        [](const auto& a, const auto& b) { return a.second.count < b.second.count; });
@@ -22,12 +22,22 @@ void TrialRunner::stall(const ServerSet& group, const std::optional<Command>& co
         why.text.next.push_back(
             {QT_TRANSLATE_NOOP("text", "%1 keeps answering: %2."), {now().nameOf(most->first), listOf(fields)}});
         event = most->second.event;
+        why.suspect = most->first;
     }
     // A lab reports a call that has not returned after some seconds, and that says more.
     if (traits().isLab && judges_)
         pass(kRecovery);
     if (!failure_)
-        failure_ = Failure{why.rule, {}, why.text.in(setting_.say), event, kNoEvent, true, "stall"};
+        failure_ = Failure{why.rule,
+                           {},
+                           why.text.in(setting_.say),
+                           event,
+                           kNoEvent,
+                           true,
+                           "stall",
+                           MistakeCost::progress,
+                           setting_.say(QT_TRANSLATE_NOOP("text", "It did in this run, although a majority worked.")),
+                           why.suspect};
 }
 
 Text TrialRunner::effortWithoutProgress(const ServerSet& group) const {
@@ -53,12 +63,12 @@ Text TrialRunner::effortWithoutProgress(const ServerSet& group) const {
 }
 
 /// Finds the first stage at which the last command got stuck.
-RuleViolation TrialRunner::whyStalled(const ServerSet& group, const std::optional<Command>& command) const {
+TrialRunner::Stall TrialRunner::whyStalled(const ServerSet& group, const std::optional<Command>& command) const {
     const ServerId leader = leaderOf(group);
     const auto blame = [&](Rule rule, const char* what, ServerId server = 0) {
         Text text = effortWithoutProgress(group);
         text.next.push_back({what, {server == 0 ? std::string() : now().nameOf(server), now().nameOf(leader)}});
-        return RuleViolation{rule, std::move(text)};
+        return Stall{rule, std::move(text), server};
     };
     const auto lacks = [&](const auto& has) {
         const auto found = std::find_if(now().hosts().begin(), now().hosts().end(), [&](const Host& host) {
@@ -95,7 +105,7 @@ RuleViolation TrialRunner::whyStalled(const ServerSet& group, const std::optiona
         return blame(Rule::allServers1, unapplied, behind);
     if (now().server(leader).commitIndex < index)
         return blame(Rule::leaders4,
-                     QT_TRANSLATE_NOOP("text", "%1 leads, and has not committed what all servers hold."), leader);
+                     QT_TRANSLATE_NOOP("text", "%1 leads, and has not committed what a majority holds."), leader);
     if (const ServerId id = lacks([index](const ServerState& each) { return each.commitIndex >= index; }))
         return blame(Rule::appendEntriesReceiver5,
                      QT_TRANSLATE_NOOP("text", "%1 has not learned what its leader %2 has committed."), id);

@@ -51,6 +51,21 @@ ClusterConfiguration arranged(ClusterConfiguration cluster, LabPart part, Term f
     return cluster;
 }
 
+/// True if correct servers get as far as this step. The scenario of a mistake can have steps that only the mistake
+/// allows.
+bool isPossibleInRaft(const Scenario& scenario, std::size_t step) {
+    Scenario correct;
+    correct.cluster = scenario.cluster;
+    correct.cluster.defects = {};
+    for (StartingServer& server : correct.cluster.servers)
+        server.defects.reset();
+    for (std::size_t i = 0; i <= step; ++i)
+        correct.branches.front().steps.push_back(scenario.branches.front().steps[i]);
+    Timeline timeline(correct.cluster);
+    const RunResult result = run(correct, timeline, WhenRefuted::keepRunning);
+    return result.isWhole && result.status <= RunStatus::refuted && result.leftOut == 0;
+}
+
 class Play {
 public:
     Play(const TrialSetting& setting, const Scenario& scenario, LabPart part)
@@ -76,15 +91,20 @@ public:
             if (server.stopped)
                 runner_.act(action::Stop{server.id});
         }
-        for (const ScenarioStep& step : scenario_.branches.front().steps) {
-            std::visit([this](const auto& placement) { reach(placement); }, step.placement);
-            if (const auto* action = std::get_if<Action>(&step.what)) {
-                runner_.act(*action);
+        const std::vector<ScenarioStep>& steps = scenario_.branches.front().steps;
+        std::size_t firstSkipped = steps.size();
+        for (std::size_t i = 0; i < steps.size(); ++i) {
+            std::visit([this](const auto& placement) { reach(placement); }, steps[i].placement);
+            if (const auto* action = std::get_if<Action>(&steps[i].what)) {
+                const bool isItsMoment = hasCome(steps[i].placement);
+                if (!runner_.act(*action) || !isItsMoment)
+                    firstSkipped = std::min(firstSkipped, i);
                 since_ = {kMainBranch, now().eventCount(), now().now()};
             }
         }
+        runner_.expect(firstSkipped == steps.size() || !isPossibleInRaft(scenario_, firstSkipped));
         reach(placement::When{condition::Quiet(), {}});
-        runner_.recover();
+        runner_.conclude();
         return runner_.finish();
     }
 
@@ -111,6 +131,13 @@ private:
                (traits.understoodKinds & LiveTraits::bitOf(MessageKind::appendEntries)) != 0 &&
                std::all_of(now().hosts().begin(), now().hosts().end(),
                            [](const Host& host) { return host.server.state().persistent.currentTerm == 0; });
+    }
+
+    /// False if the wait for a condition was in vain. Time always passes, and some servers are never quiet.
+    [[nodiscard]] bool hasCome(const Placement& place) const {
+        const auto* when = std::get_if<placement::When>(&place);
+        return !when || when->condition.as<condition::Elapsed>() || when->condition.as<condition::Quiet>() ||
+               holds(when->condition, now(), since_);
     }
 
     void reach(const placement::Next&) {}

@@ -8,7 +8,7 @@
 // Puts the user's own servers into a situation, and checks that they behave as Raft requires.
 //
 // A scenario's expectations describe our servers, so they are ignored. Its actions only serve to provoke mistakes: one
-// that is impossible because these servers behaved differently is skipped.
+// that is impossible because these servers behaved differently is skipped, and the trial can then fail, but not pass.
 
 namespace raft {
 
@@ -19,6 +19,19 @@ inline constexpr std::array kLabParts{LabPart::elections, LabPart::log, LabPart:
 std::string letterOf(LabPart part);
 /// "A: elections".
 Text titleOf(LabPart part);
+
+inline constexpr const char* kLogsCaption =
+    QT_TRANSLATE_NOOP("text", "The terms in the logs; a snapshot covers those in brackets:");
+
+/// What leads from a failure to its place in the code, in words.
+struct FailureDiagnosis {
+    /// The function in which the failure shows, with its place if that is known; can be empty.
+    std::string handler{};
+    /// The wrong value, the step that set it, and the step that failed. Details of a step are indented.
+    std::vector<std::string> lines{};
+    /// A table with a row for each server, and two for the one that took the step; can be empty.
+    std::vector<std::string> logs{};
+};
 
 /// Why a trial has failed.
 struct Failure {
@@ -34,12 +47,18 @@ struct Failure {
     bool isStall = false;
     /// The same for all failures that look like one bug.
     std::string cause{};
+    MistakeCost cost = MistakeCost::progress;
+    /// What has followed, or can follow.
+    std::string consequence{};
+    /// The server to look at, if that is not the one of the event.
+    ServerId suspect = 0;
+    FailureDiagnosis diagnosis{};
 };
 
 enum class TrialOutcome : std::uint8_t {
     passed, ///< it was played to its end and judged
     failed,
-    notApplicable, ///< it needs what these servers are not expected to have
+    notApplicable, ///< it needs what these servers are not expected to have, or they took a different course
     gaveUp,        ///< nothing wrong was seen, but it was not played to its end, or could not be judged
 };
 
@@ -59,7 +78,8 @@ struct Trial {
     /// True if it has used up its events.
     bool isFlooded = false;
     std::optional<Failure> failure{};
-    /// The run up to its failure, and the object that can continue it. Only a failed trial keeps them.
+    /// The run up to its failure, and the object that can continue it. Only a failed trial keeps them, unless the
+    /// setting asks.
     std::shared_ptr<Timeline> timeline{};
     std::shared_ptr<LiveRun> live{};
     bool isWeather = false;
@@ -81,6 +101,7 @@ struct TrialSetting {
     /// Once it returns false, a trial gives up. Can be empty.
     std::function<bool()> keepRunning{};
     EventIndex mostEvents = kMostTrialEvents;
+    bool keepsRun = false;
 };
 
 /// What of a program was not understood, what is not checked for that reason, and how to correct it.

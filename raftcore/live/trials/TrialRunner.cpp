@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/live/trials/TrialRunner.h"
 
+#include "raftcore/live/trials/Diagnosis.h"
 #include "raftcore/simulation/actions/Actions.h"
 
 #include <algorithm>
@@ -80,17 +81,30 @@ bool TrialRunner::act(const Action& action) {
     return true;
 }
 
+void TrialRunner::noteWrongStep(const PlacedAction& placed) {
+    const Observation& seen = *liveObservation(placed.action);
+    const Shared<RuleViolation>& violation = live_->noteOf(seen).violation;
+    if ((failure_ && failure_->cost != MistakeCost::harmless) || (!judges_ && violation))
+        return;
+    const Text& trouble = live_->lastOutput(now(), placed.action.as<action::Observe>()->server).trouble;
+    const Consequence follows = violation ? consequenceOf(*violation) : consequenceOfEnd(trouble);
+    failure_ = Failure{.rule = violation ? std::optional(violation->rule) : std::nullopt,
+                       .text = seen.live->remark,
+                       .event = placed.event,
+                       .cause = violation ? seen.live->breaks.text() : trouble.source + listOf(trouble.arguments),
+                       .cost = follows.cost,
+                       .consequence = setting_.say(follows.text)};
+}
+
 void TrialRunner::look() {
     for (; looked_ < timeline_->history().actions().size(); ++looked_) {
         const PlacedAction& placed = timeline_->history().actions()[looked_];
-        const LiveDetails& details = *liveObservation(placed.action)->live;
-        countRefusals(*liveObservation(placed.action), placed.event);
-        if (failure_ || details.remark.empty() || (!judges_ && !details.breaks.empty()))
-            continue;
-        const auto rule = ruleNamed(details.breaks.text());
-        failure_ = Failure{rule ? std::optional(*rule) : std::nullopt, {}, details.remark, placed.event};
-        const Text& trouble = live_->lastOutput(now(), placed.action.as<action::Observe>()->server).trouble;
-        failure_->cause = rule ? details.breaks.text() : trouble.source + listOf(trouble.arguments);
+        const Observation& seen = *liveObservation(placed.action);
+        countRefusals(seen, placed.event);
+        if (const SentMessage* arrived = live_->noteOf(seen).arrived; arrived && arrived->sent.message.isReply())
+            heard_[arrived->sent.message.from] = placed.event;
+        if (!seen.live->remark.empty())
+            noteWrongStep(placed);
     }
     hadLeader_ = hadLeader_ || now().leader() != 0;
     const Safety& safety = timeline_->history().safety();
@@ -104,6 +118,8 @@ void TrialRunner::look() {
         failure_ = Failure{{}, {}, text, violation.event, kNoEvent, false, propertyText(violation.property).id};
     failure_->property = violation.property;
     failure_->broken = violation.event;
+    failure_->cost = MistakeCost::promiseBroken;
+    failure_->consequence = text;
 }
 
 Index TrialRunner::indexOf(const Command& command, const Log& log) {
@@ -140,12 +156,25 @@ void TrialRunner::miss() {
     if (!goesOn() || !whyGivenUp_.empty())
         return;
     isMissed_ = true;
-    giveUp(QT_TRANSLATE_NOOP("text", "The servers did not send the message that it needs."));
+    giveUp(QT_TRANSLATE_NOOP("text", "The servers did nothing wrong, but took a different course than it needs."));
 }
 
-void TrialRunner::fail(Rule rule, const Text& text) {
-    if (!failure_ && goesOn())
-        failure_ = Failure{rule, {}, text.in(setting_.say), now().eventCount() - 1, kNoEvent, false, ruleText(rule).id};
+void TrialRunner::expect(bool isAsIntended) {
+    if (!isAsIntended)
+        miss();
+}
+
+void TrialRunner::fail(Rule rule, const Text& text, ServerId suspect) {
+    if (failure_ || !goesOn())
+        return;
+    const Consequence follows = consequenceOf({rule});
+    failure_ = Failure{.rule = rule,
+                       .text = text.in(setting_.say),
+                       .event = now().eventCount() - 1,
+                       .cause = ruleText(rule).id,
+                       .cost = follows.cost,
+                       .consequence = setting_.say(follows.text),
+                       .suspect = suspect};
 }
 
 void TrialRunner::remark(const Text& text) {
@@ -174,7 +203,9 @@ Time TrialRunner::patience() const {
     Index longest = commands_;
     for (const Host& host : now().hosts())
         longest = std::max(longest, host.server.state().persistent.log.lastIndex());
-    return kRecovery + kAnEntry * static_cast<Time>(longest) + now().configuration().surroundings.unreachableDelay;
+    // In a bare majority, only one server may be able to win, and it needs every vote.
+    return (isBareMajority_ ? 2 : 1) * kRecovery + kAnEntry * static_cast<Time>(longest) +
+           now().configuration().surroundings.unreachableDelay;
 }
 
 bool TrialRunner::mayWaitForProgress() {
@@ -249,13 +280,51 @@ void TrialRunner::recover() {
     if (!mayWaitForProgress())
         return;
     repair();
-    hasRecovered_ = part_ == LabPart::elections ? elect(now().servers()) != 0 : agree(now().servers());
+    hasRecovered_ = makesProgress(now().servers());
+}
+
+bool TrialRunner::makesProgress(const ServerSet& group) {
+    return part_ == LabPart::elections ? elect(group) != 0 : agree(group);
+}
+
+/// The leader, since a new one would start afresh with each follower, and those that were not heard for longest.
+ServerSet TrialRunner::weakestMajority() const {
+    const ServerId leader = leaderOf(now().servers());
+    std::set<std::tuple<bool, EventIndex, ServerId>> ranked;
+    for (const ServerId id : now().servers())
+        ranked.emplace(id != leader, heard_.contains(id) ? heard_.find(id)->second : 0, id);
+    ServerSet majority;
+    for (auto each = ranked.begin(); 2 * majority.size() <= ranked.size(); ++each)
+        majority.insert(std::get<2>(*each));
+    return majority;
+}
+
+void TrialRunner::conclude() {
+    if (mayWaitForProgress()) {
+        repair();
+        const ServerSet majority = weakestMajority();
+        action::Partition apart;
+        for (const ServerId id : now().servers()) {
+            if (majority.contains(id))
+                continue;
+            apart.groups.push_back({id});
+            // Otherwise it would come back with a higher term, and be rescued by the election.
+            act(action::Pause{id});
+        }
+        isBareMajority_ = !apart.groups.empty() && act(apart);
+        if (isBareMajority_)
+            makesProgress(majority);
+        isBareMajority_ = false;
+    }
+    recover();
 }
 
 Trial TrialRunner::finish() {
     timeline_->conclude();
     look();
     live_->setHorizon(kNever);
+    if (failure_)
+        failure_->diagnosis = diagnose(*failure_, *timeline_, *live_, setting_.say);
     live_->replayTree().endAll();
     if (!hasRecovered_ && (whyGivenUp_.empty() || (setting_.keepRunning && !setting_.keepRunning())))
         whyGivenUp_ = QT_TRANSLATE_NOOP("text", "The test was stopped.");
@@ -270,6 +339,8 @@ Trial TrialRunner::finish() {
         trial.reason = whyGivenUp_.in(setting_.say);
     } else if (failure_) {
         trial.outcome = TrialOutcome::failed;
+    }
+    if (failure_ || setting_.keepsRun) {
         trial.timeline = timeline_;
         trial.live = live_;
     }

@@ -46,15 +46,19 @@ public:
     Command newCommand();
     /// Repairs everything, and checks that there is a leader and, from part B on, that all apply a command.
     void recover();
+    /// The same, but a bare majority has to get there first, since the others could make up for a server that is stuck.
+    void conclude();
 
     /// Fails at the last event, unless the trial is over or has failed before.
-    void fail(Rule rule, const Text& text);
+    void fail(Rule rule, const Text& text, ServerId suspect);
     /// Notes what would fail MIT's tests, if the program is a lab.
     void remark(const Text& text);
     /// Keeps the trial from passing. The first reason counts.
     void giveUp(const Text& reason);
     /// The same where the servers did nothing wrong, but never came into the situation.
     void miss();
+    /// Misses the situation unless this part of its course has come about.
+    void expect(bool isAsIntended);
     Trial finish();
 
 private:
@@ -73,11 +77,20 @@ private:
         CompactString fields{};
     };
 
+    struct Stall {
+        Rule rule{};
+        Text text{};
+        ServerId suspect = 0;
+    };
+
     /// The index of a command in a log; 0 if it is not there.
     static Index indexOf(const Command& command, const Log& log);
     void look();
     void countRefusals(const Observation& seen, EventIndex event);
     void repair();
+    void noteWrongStep(const PlacedAction& placed);
+    [[nodiscard]] ServerSet weakestMajority() const;
+    bool makesProgress(const ServerSet& group);
     [[nodiscard]] bool isFlooded() const;
 
     [[nodiscard]] bool hasApplied(ServerId id, const Command& command) const;
@@ -88,7 +101,7 @@ private:
     // StallCause.cpp: why a cluster gets nowhere.
     void stall(const ServerSet& group, const std::optional<Command>& command);
     [[nodiscard]] Text effortWithoutProgress(const ServerSet& group) const;
-    [[nodiscard]] RuleViolation whyStalled(const ServerSet& group, const std::optional<Command>& command) const;
+    [[nodiscard]] Stall whyStalled(const ServerSet& group, const std::optional<Command>& command) const;
 
     const TrialSetting& setting_;
     LabPart part_;
@@ -103,6 +116,9 @@ private:
     std::map<ServerId, Refusals> refusals_;
     /// The follower that refuses the same again and again; 0 if there is none.
     ServerId stuck_ = 0;
+    /// When a reply of each server last arrived.
+    std::map<ServerId, EventIndex> heard_;
+    bool isBareMajority_ = false;
     bool wasFlooded_ = false;
     bool hasRecovered_ = false;
     Text whyGivenUp_;

@@ -74,6 +74,7 @@ private:
         std::int64_t applied = 0;
         std::int64_t snapshot = 0;
         bool isMidway = false;
+        bool awaitsEntry = false;
         for (const auto& [writer, text] : transcript.lines) {
             if (writer != process)
                 continue;
@@ -95,9 +96,11 @@ private:
             for (const Json* each : itemsAt(line, "restored"))
                 applied = snapshot = wholeOf(fieldOf(*each, "index")).value_or(0);
             sample.snapshot = snapshot = line.contains("snapshotTaken") ? applied : snapshot;
+            awaitsEntry = line.contains("snapshotTaken") || (awaitsEntry && !line.contains("applied"));
             const std::vector<const Json*> disk = itemsAt(line, "disk");
             storesSnapshot_ = storesSnapshot_ || (disk.size() == 2 && *disk[1] != Json(""));
         }
+        stopsAtSnapshot_ = stopsAtSnapshot_ || awaitsEntry;
     }
 
     /// The only truth value of a reply is its answer, and the list with commands holds the entries.
@@ -305,7 +308,7 @@ private:
             if (const auto dropped = droppedIn(sample); dropped > 0 && sample.snapshot > 0 && !dummies)
                 dummies = std::max<std::int64_t>(dummies_ + sample.snapshot + hidden_ - *dropped, 0);
         }
-        if (wasTaken && !dummies && !storesSnapshot_)
+        if (wasTaken && !dummies && !storesSnapshot_ && !stopsAtSnapshot_)
             traits_.takesSnapshots = false;
         traits_.losesLogInSnapshots = traits_.takesSnapshots && !dummies;
         if (!dummies)
@@ -343,6 +346,8 @@ private:
     std::set<MessageKind> answered_;
     std::string commitPath_;
     bool storesSnapshot_ = false;
+    /// A server has applied nothing more after Snapshot, so that is not an empty method.
+    bool stopsAtSnapshot_ = false;
     /// Of a log without a snapshot: its dummies, the entries that its service does not count, and `offsetIn` at its
     /// end.
     std::int64_t dummies_ = 0;

@@ -193,6 +193,7 @@ Expected<LiveMessage> messageOf(const Json& json, ServerId from, std::uint32_t s
     sent.isExact = sent.isExact || sent.message.isReply();
     std::visit(reader, sent.message.body);
     sent.fields = fieldLines(json, reader.names);
+    sent.type = printable(json["type"].get<std::string>());
     if (const auto at = json.find("snapshotAt"); at != json.end()) {
         auto* install = std::get_if<InstallSnapshot>(&sent.message.body);
         if (install && install->lastIncludedIndex == 0)

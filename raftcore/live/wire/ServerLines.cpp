@@ -56,6 +56,7 @@ constexpr NoticeKind kNotices[] = {
      {},
      QT_TRANSLATE_NOOP("text", "A snapshot on applyCh took the service back to an earlier index. The tests of Raft "
                                "tolerate that, but your own service may not.")},
+    {"waits", {}, QT_TRANSLATE_NOOP("text", "The goroutines of %2 wait at %1.")},
     {"lowerCase",
      {},
      QT_TRANSLATE_NOOP("text", "The field %1 begins with a small letter, so its value never arrives.")},
@@ -73,7 +74,12 @@ void readNotice(const Json& line, LiveOutput& output) {
         output.trouble = QT_TRANSLATE_NOOP("text", "It is deadlocked.");
         output.trouble.next.push_back(
             {QT_TRANSLATE_NOOP("text", "%1 has not returned. Goroutines wait at %2."), words});
+        if (words.size() > 2 && !words[2].empty())
+            output.trouble.next.push_back(
+                {QT_TRANSLATE_NOOP("text", "The lock was taken at %1, and is still held."), {words[2]}});
     }
+    if (name == "spins")
+        output.trouble = {kBusyLoop, words};
     for (const NoticeKind& kind : kNotices) {
         if (name == kind.name)
             output.notices.push_back({kind.rule, {kind.text, words}});
@@ -82,7 +88,6 @@ void readNotice(const Json& line, LiveOutput& output) {
 
 /// Adds what only the service of a lab reports.
 void readService(const Json& line, LiveOutput& output) {
-    readNotice(line, output);
     for (const Json* each : itemsAt(line, "answer")) {
         output.started.push_back({Shared(Command::named(own::commandOf(*each).value_or(""))), indexIn(*each),
                                   own::notNegative(own::wholeOf(own::fieldOf(*each, "term")).value_or(0)),
@@ -96,6 +101,9 @@ void readResults(const Json& line, Dialect& dialect, LiveOutput& output) {
         dialect.traits.isLab = dialect.traits.isLab || line.value("lab", Json()) == true;
         dialect.traits.takesSnapshots = dialect.traits.takesSnapshots || line.value("takesSnapshots", Json()) == true;
     }
+    // A loop can keep a lab from saying that it is one.
+    if (dialect.traits.isLab || dialect.isLearning)
+        readNotice(line, output);
     if (dialect.traits.isLab)
         readService(line, output);
     for (const Json* each : itemsAt(line, "restored"))
@@ -145,6 +153,8 @@ std::string ServerLines::lineOf(const LiveInput& input) {
         return begin("until") + "}";
     case LiveInput::Kind::snapshot:
         return begin("snapshot") + "}";
+    case LiveInput::Kind::inspect:
+        return R"({"kind":"inspect"})";
     case LiveInput::Kind::deliver:
     case LiveInput::Kind::lose:
         return begin(input.kind == LiveInput::Kind::lose ? "lose" : "deliver") + R"(,"message":)" + input.text.text() +

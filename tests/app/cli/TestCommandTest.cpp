@@ -112,6 +112,37 @@ TEST(TestCommand, ALabRunsFromItsOwnFolderWhateverGoIsSetTo) {
     EXPECT_EQ(test.exitCode(), 0) << test.readAllStandardError().toStdString();
 }
 
+/// The exit status, and all that was printed.
+std::pair<int, QString> testedWith(const raftarium::TestArguments& arguments) {
+    testing::internal::CaptureStdout();
+    testing::internal::CaptureStderr();
+    const int status = raftarium::testOwnRaft(arguments);
+    return {status,
+            QString::fromStdString(testing::internal::GetCapturedStdout() + testing::internal::GetCapturedStderr())};
+}
+
+TEST(TestCommand, OneSituationIsRepeatedExplainedAndSaved) {
+    SKIP_WITHOUT("go");
+    const LabCopy lab("2025");
+    lab.replace(" && rf.termAt(index) == term", "");
+    raftarium::TestArguments arguments{
+        .program = {lab.folder().toStdString()}, .situation = "contradicting-snapshot", .saved = lab.path("run.raft")};
+    const auto [status, words] = testedWith(arguments);
+    EXPECT_EQ(status, 1);
+    for (const char* part : {"Rule: InstallSnapshot, receiver 7", R"(Handler: InstallSnapshot \(raft1/raft.go:\d+\))",
+                             R"(1   1   1   1 .* before\n +\(1\) \(2\) \(2\)  1 .* after)", "0 of 1 situations"})
+        EXPECT_TRUE(words.contains(QRegularExpression(part))) << part << " in " << words.toStdString();
+    const ProcessResult replayed = run({"simulate", arguments.saved});
+    EXPECT_EQ(replayed.status, 0) << replayed.errors.toStdString();
+    EXPECT_TRUE(replayed.results.contains("it keeps those that follow"));
+
+    arguments.situation = "contradicting";
+    EXPECT_TRUE(
+        testedWith(arguments).second.contains("no situation \"contradicting\"; allowed: a-leader-is-elected, "));
+    arguments.saved = lab.path("src/raft1/raft.go");
+    EXPECT_TRUE(testedWith(arguments).second.contains("allowed: a name such as run.raft"));
+}
+
 void expectRefusal(const QStringList& arguments, const char* words) {
     const ProcessResult ran = run(QStringList("test") + arguments);
     EXPECT_EQ(ran.status, 2) << words;

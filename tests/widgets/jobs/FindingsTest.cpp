@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/Needs.h"
+#include "tests/support/core/ModelProgram.h"
+#include "tests/support/window/Labs.h"
+#include "widgets/jobs/LiveTest.h"
+#include "widgets/jobs/OwnRaft.h"
+
+#include <QRegularExpression>
+
+// A finding leads to its line, and a correct lab has none.
+
+namespace raftarium {
+namespace {
+
+TestResults repeatedWith(const std::shared_ptr<const raft::LiveProgram>& program, const std::string& name) {
+    return LiveTest(program, [] { return true; }).repeat(name).value();
+}
+
+QJsonArray singleSituations() {
+    return QJsonDocument::fromJson(tests::contentOf(QString(tests::dataFolder()) + "/labs/single-situations.json"))
+        .array();
+}
+
+/// The place of the line that ends in "// here".
+QString markedPlaceIn(const tests::LabCopy& lab) {
+    const QByteArray source = tests::contentOf(lab.path("src/raft1/raft.go"));
+    return "raft1/raft.go:" + QString::number(source.left(source.indexOf("// here")).count('\n') + 1);
+}
+
+class LabInOneSituation : public testing::TestWithParam<int> {};
+
+TEST_P(LabInOneSituation, PassesOrIsLedToItsLine) {
+    SKIP_WITHOUT("go");
+    const QJsonValue wanted = singleSituations().at(GetParam());
+    const tests::LabCopy lab(wanted["lab"].toString());
+    lab.change(wanted);
+    const auto program = startOwnRaft({lab.folder().toStdString()});
+    ASSERT_TRUE(program) << program.error().join('\n').toStdString();
+    const TestResults results = repeatedWith(*program, wanted["situation"].toString().toStdString());
+    SCOPED_TRACE(results.json().toStdString());
+    ASSERT_EQ(results.trials.at(0).outcome,
+              wanted["says"].isString() ? raft::TrialOutcome::failed : raft::TrialOutcome::passed);
+    const QJsonValue finding = QJsonDocument::fromJson(results.json())["findings"][0];
+    QStringList said;
+    for (const char* field : {"text", "consequence", "handler", "details"})
+        said += finding[field].toVariant().toStringList();
+    EXPECT_TRUE(said.join(' ').contains(
+        QRegularExpression(wanted["says"].toString().replace("HERE", markedPlaceIn(lab) + "\\b"))));
+    EXPECT_EQ(finding["cost"].toString(), wanted["cost"].toString());
+    bool isMissed = wanted["alsoAtRandom"].toBool();
+    for (std::uint64_t seed = 1; isMissed && seed <= 30; ++seed)
+        isMissed = !raft::tryRandomFaults({*program, raft::inEnglish}, seed, raft::LabPart::snapshots, false).failure;
+    EXPECT_FALSE(isMissed) << "by random faults";
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    Each, LabInOneSituation, testing::Range(0, static_cast<int>(singleSituations().size())), [](const auto& each) {
+        return singleSituations().at(each.param)["name"].toString().replace('-', '_').toStdString();
+    });
+
+TEST(LabFindings, AHandoutGetsAFirstStepWhetherItSpinsOrSleeps) {
+    SKIP_WITHOUT("go");
+    const tests::LabCopy lab("2025");
+    lab.replace("func (rf *Raft) RequestVote(",
+                "func (rf *Raft) RequestVote(a, b *int) {\n\t// To be written.\n}\n\nfunc (rf *Raft) unused(");
+    lab.replace("go rf.tick()", "go rf.ticker()");
+    lab.append("func (rf *Raft) ticker() {\n\tfor rf.me >= 0 { // here\n\t}\n}\n");
+    const auto spinning = startOwnRaft({lab.folder().toStdString()});
+    ASSERT_FALSE(spinning);
+    EXPECT_TRUE(spinning.error().at(0).contains("first step is in ticker (raft1/raft.go:"));
+    EXPECT_TRUE(spinning.error().at(1).startsWith("The loop at " + markedPlaceIn(lab)))
+        << spinning.error().at(1).toStdString();
+
+    lab.replace("// here", "time.Sleep(time.Second)");
+    EXPECT_TRUE(repeatedWith(startOwnRaft({lab.folder().toStdString()}).value(), "a-leader-is-elected")
+                    .json()
+                    .contains("first step is in ticker"));
+}
+
+raft::Trial trialWith(raft::Defect defect, const std::string& name) {
+    return repeatedWith(std::make_shared<raft::ModelProgram>(raft::Defects(defect)), name).trials.at(0);
+}
+
+TEST(LabFindings, TheGravestComesFirstWithItsSmallestSituation) {
+    using Cost = raft::MistakeCost;
+    const TestResults all{{trialWith(raft::Defect::neverStepBack, "never-steps-back"),
+                           trialWith(raft::Defect::applyAtOnce, "commands-without-a-minority"),
+                           trialWith(raft::Defect::applyAtOnce, "first-commands"),
+                           trialWith(raft::Defect::clearVoteInTerm, "heartbeat-clears-the-vote")}};
+    std::vector<raft::MistakeCost> costs;
+    for (const Finding& each : all.findings())
+        costs.push_back(costOf(each));
+    ASSERT_EQ(costs, (std::vector{Cost::promiseBroken, Cost::promiseAtRisk, Cost::progress}));
+    EXPECT_EQ(all.findings()[1].size(), 2U);
+    EXPECT_EQ(all.findings()[1].front()->name, "first-commands");
+}
+
+TEST(LabFindings, AFailureWithRandomFaultsIsCountedByItself) {
+    TestResults all{{trialWith(raft::Defect::neverStepBack, "basics")}, 1};
+    all.trials.push_back(raft::tryRandomFaults(
+        {std::make_shared<raft::ModelProgram>(raft::Defects(raft::Defect::forgetVote)), raft::inEnglish}, 1));
+    all.seeds = 1;
+    EXPECT_EQ(all.summaryOf(raft::LabPart::persistence).english(),
+              "Part C: persistence – failed only with random faults; 1 of 1 situations passed");
+    EXPECT_EQ(QJsonDocument::fromJson(all.json())["seedsFailed"].toInt(), 1);
+}
+
+} // namespace
+} // namespace raftarium
