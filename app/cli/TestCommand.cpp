@@ -34,13 +34,13 @@ static std::string someOf(std::vector<std::string> names) {
 }
 
 static void printDiagnosis(const raft::Failure& failure) {
-    const auto printRule = [](const char* label, const auto& text) {
-        printLine(std::string(label) + text.title + " (" + text.section + "): " + text.sentence);
+    const auto printRule = [](const char* label, const auto& text, const std::string& sentence) {
+        printLine(std::string(label) + text.title + " (" + text.section + "): " + sentence);
     };
     if (failure.rule)
-        printRule("  Rule: ", raft::ruleText(*failure.rule));
+        printRule("  Rule: ", raft::ruleText(*failure.rule), ruleInWords(*failure.rule).english());
     if (failure.property)
-        printRule("  Promise: ", raft::propertyText(*failure.property));
+        printRule("  Promise: ", raft::propertyText(*failure.property), raft::propertyText(*failure.property).sentence);
     if (!failure.diagnosis.handler.empty())
         printLine("  Handler: " + failure.diagnosis.handler);
     for (const std::string& line : failure.diagnosis.lines)

@@ -72,6 +72,8 @@ struct Notice {
     Text text{};
 };
 
+/// The trouble of a lab that hangs. The next sentence has the call that has not returned as its first argument.
+inline constexpr const char* kDeadlock = QT_TRANSLATE_NOOP("text", "It is deadlocked.");
 /// The trouble of a lab that spins.
 inline constexpr const char* kBusyLoop = QT_TRANSLATE_NOOP(
     "text", "The loop at %1 runs on and on without waiting. Let it end, sleep, or wait for a channel or a condition.");

@@ -89,12 +89,21 @@ raft::Text consequenceOf(const Finding& finding) {
     raft::Text text{gravest == finding.front() ? "%2" : QT_TRANSLATE_NOOP("text", "In the situation %1: %2"),
                     {gravest->name, failure.consequence}};
     if (failure.cost == raft::MistakeCost::promiseAtRisk)
-        text.next.emplace_back(QT_TRANSLATE_NOOP("text", "That did not happen in these runs."));
+        text.next.emplace_back(QT_TRANSLATE_NOOP("text", "These runs ended before a promise broke."));
     const bool counts = failure.rule == raft::Rule::candidates2 || failure.rule == raft::Rule::leaders4;
     if (counts &&
         std::all_of(finding.begin(), finding.end(), [](const auto* each) { return serversIn(each) % 2 == 0; }))
         text.next.emplace_back(QT_TRANSLATE_NOOP("text", "It was seen only with an even number of servers."));
     return text;
+}
+
+raft::Text ruleInWords(raft::Rule rule) {
+    if (rule != raft::Rule::installSnapshotReceiver7)
+        return raft::ruleText(rule).sentence;
+    // It begins with "Otherwise".
+    raft::Text both = raft::ruleText(raft::Rule::installSnapshotReceiver6).sentence;
+    both.next.emplace_back(raft::ruleText(rule).sentence);
+    return both;
 }
 
 /// Lower is better: first a step that does harm, then few servers, a broken promise, a scenario about the rule, and few

@@ -22,6 +22,9 @@ raft::Text headingOf(raft::MistakeCost cost);
 /// What has followed from it, or can follow.
 raft::Text consequenceOf(const Finding& finding);
 
+/// A rule in words that can stand alone.
+raft::Text ruleInWords(raft::Rule rule);
+
 /// What a test has found so far.
 struct TestResults {
     /// The finished situations, sorted by part and name; then the failed runs with random faults.

@@ -116,7 +116,7 @@ FailureView::FailureView(const Finding& finding, const ViewState& view, QWidget*
     column->addWidget(
         paragraph("failureCost", labelled(sayText(headingOf(costOf(finding))), sayText(consequenceOf(finding)))));
     if (failure.rule) {
-        const QString sentence = translatedTemplate(raft::ruleText(*failure.rule).sentence);
+        const QString sentence = sayText(ruleInWords(*failure.rule));
         column->addWidget(paragraph("failureRule", labelled(breachOf(failure), sentence)));
     }
     if (failure.property) {
@@ -128,9 +128,12 @@ FailureView::FailureView(const Finding& finding, const ViewState& view, QWidget*
     QStringList titles;
     for (const raft::Trial* each : finding)
         titles += titleOf(*each);
-    QLabel* seen = paragraph(
-        "failureSituations",
-        tr("Situations with this failure: %1. Shown here: %2").arg(finding.size()).arg(titles.front()), "quiet");
+    // The heading counts a run with random faults by itself.
+    const auto situations =
+        std::count_if(finding.begin(), finding.end(), [](const raft::Trial* each) { return !each->isWeather; });
+    QLabel* seen =
+        paragraph("failureSituations",
+                  tr("Situations with this failure: %1. Shown here: %2").arg(situations).arg(titles.front()), "quiet");
     seen->setToolTip(titles.join(u'\n'));
     column->addWidget(seen);
     addDiagnosis(*column, failure.diagnosis);

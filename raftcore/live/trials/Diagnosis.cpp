@@ -12,9 +12,13 @@ namespace raft {
 
 namespace {
 
+constexpr const char* kApplier = QT_TRANSLATE_NOOP("text", "the code that applies entries");
+
 struct VariableChange {
     const OwnVariable* before = nullptr;
     const OwnVariable* after = nullptr;
+
+    [[nodiscard]] bool differs() const { return before && before->value != after->value; }
 };
 
 struct TracedStep {
@@ -122,7 +126,8 @@ public:
             TracedStep step{placed.event, placed.time, server, seen, &live.noteOf(*seen)};
             for (const OwnVariable& each : seen->live->variables) {
                 const OwnVariable* before = std::exchange(values[{server, each.name}], &each);
-                if (!before || before->value != each.value)
+                // A start sets everything, even where the value is that from before the crash.
+                if (!before || before->value != each.value || step.note->isStart)
                     step.changes.push_back({before, &each});
             }
             steps_.push_back(std::move(step));
@@ -130,9 +135,7 @@ public:
     }
 
     FailureDiagnosis trace() && {
-        if (places_.isHandout)
-            add(places_.firstStep());
-        else if (failure_.isStall && !steps_.empty())
+        if (failure_.isStall && !steps_.empty())
             traceStall();
         else if (!steps_.empty())
             traceStep();
@@ -183,7 +186,10 @@ private:
                                         : failure_.rule ? nullptr
                                                         : lastStep(step->server, kNoEvent, endsProcess))
             step = earlier;
-        found_.handler = handlerOf(*step);
+        found_.handler = failure_.rule == Rule::allServers1 ? say_(kApplier) : handlerOf(*step);
+        if (const Text& trouble = live_.lastOutput(clusterBefore(step->event + 1), step->server).trouble;
+            trouble.source == kDeadlock)
+            step = traceDeadlock(*step, trouble.next.front().arguments);
         shown_.insert(step);
         if (failure_.rule == Rule::statePersistent)
             traceLoss(*step);
@@ -196,8 +202,24 @@ private:
         tellLogs(*step);
     }
 
+    /// A deadlock is noticed seconds later. Returns the step in which it began, as far as that shows.
+    const TracedStep* traceDeadlock(const TracedStep& noticed, const std::vector<std::string>& words) {
+        found_.handler = places_.located(words.empty() ? "" : words.front());
+        const TracedStep* alive = lastStep(noticed.server, noticed.event, [](const TracedStep& each) {
+            return !each.seen->sent.empty() || each.note->isStart;
+        });
+        shown_.insert(alive);
+        for (const TracedStep* each = alive ? alive + 1 : &noticed; each != &noticed; ++each) {
+            if (each->server == noticed.server && (each->note->arrived || handlerOf(*each) == found_.handler))
+                return each;
+        }
+        return &noticed;
+    }
+
     /// Adds the earlier steps that usually explain such a failure.
     void traceBackground(const TracedStep& step) {
+        const auto isRestart = [](const TracedStep& each) { return each.note->isStart && each.time > 0; };
+        shown_.insert(lastStep(step.server, step.event, isRestart));
         if (failure_.rule == Rule::requestVoteReceiver2)
             shown_.insert(lastChange(step.server, step.event, "votedFor"));
         if (failure_.rule == Rule::candidates2)
@@ -298,7 +320,7 @@ private:
     void traceLoss(const TracedStep& start) {
         for (const char* meaning : {"currentTerm", "votedFor", "lastIncludedIndex", "log"}) {
             const TracedStep* origin = lastChange(start.server, start.event, meaning);
-            if (!origin || !start.changeOf(meaning))
+            if (!origin || !start.changeOf(meaning) || !start.changeOf(meaning)->differs())
                 continue;
             const OwnVariable& lost = *origin->changeOf(meaning)->after;
             add({origin->note->writesDisk
@@ -339,13 +361,14 @@ private:
             return places_.located(isLab ? "Start" : "client");
         if (step.seen->action && step.seen->action->is<action::TakeSnapshot>())
             return places_.located(isLab ? "Snapshot" : "snapshot");
-        return say_(step.seen->kind == EventKind::apply ? QT_TRANSLATE_NOOP("text", "the code that applies entries")
+        return say_(step.seen->kind == EventKind::apply ? kApplier
                     : step.seen->sent.empty()           ? QT_TRANSLATE_NOOP("text", "code in the background")
                                                         : QT_TRANSLATE_NOOP("text", "the code behind a timer"));
     }
 
     void tell(const TracedStep* step) {
-        if (!step)
+        // The first start says nothing that the program's text does not.
+        if (!step || (step->note->isStart && step->time == 0 && step->event != failure_.event))
             return;
         add({QT_TRANSLATE_NOOP("text", "Event %1, at %2 ms: %3, in term %4, runs %5."),
              {number(step->event), number(step->time / 1'000), nameOf(step->server),
@@ -357,12 +380,13 @@ private:
                 addDetail({QT_TRANSLATE_NOOP("text", "In reply to: %1"), {messageInWords(*letter->request)}});
         }
         std::vector<std::string> changes;
-        for (const auto& [before, after] : step->changes) {
-            if (before)
-                changes.push_back(after->name + " " + before->value + " → " + after->value);
+        for (const VariableChange& each : step->changes) {
+            if (each.differs() || step->note->isStart)
+                changes.push_back(each.after->name + " " + (each.differs() ? each.before->value + " → " : "") +
+                                  each.after->value);
         }
         if (!changes.empty())
-            addDetail({QT_TRANSLATE_NOOP("text", "Changes: %1"), {listOf(changes, "; ")}});
+            addDetail({QT_TRANSLATE_NOOP("text", "Sets: %1"), {listOf(changes, "; ")}});
         constexpr std::size_t kMostSent = 2;
         for (std::size_t i = 0; i < std::min(step->seen->sent.size(), kMostSent); ++i) {
             const Sending& sent = step->seen->sent[i];

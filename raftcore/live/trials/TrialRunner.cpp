@@ -119,7 +119,9 @@ void TrialRunner::look() {
     failure_->property = violation.property;
     failure_->broken = violation.event;
     failure_->cost = MistakeCost::promiseBroken;
-    failure_->consequence = text;
+    failure_->consequence =
+        Text(QT_TRANSLATE_NOOP("text", "%1 did not hold."), {asWords(propertyText(violation.property).title)})
+            .in(setting_.say);
 }
 
 Index TrialRunner::indexOf(const Command& command, const Log& log) {
@@ -323,7 +325,11 @@ Trial TrialRunner::finish() {
     timeline_->conclude();
     look();
     live_->setHorizon(kNever);
-    if (failure_)
+    // Somebody who has not begun needs a first step, not the details of a stall.
+    if (const CodePlaces* places = setting_.program->places();
+        failure_ && failure_->isStall && places && places->isHandout)
+        failure_->consequence = std::exchange(failure_->text, places->firstStep().in(setting_.say));
+    else if (failure_)
         failure_->diagnosis = diagnose(*failure_, *timeline_, *live_, setting_.say);
     live_->replayTree().endAll();
     if (!hasRecovered_ && (whyGivenUp_.empty() || (setting_.keepRunning && !setting_.keepRunning())))

@@ -71,7 +71,7 @@ void readNotice(const Json& line, LiveOutput& output) {
     const std::string name = words.front();
     words.erase(words.begin());
     if (name == "stuck") {
-        output.trouble = QT_TRANSLATE_NOOP("text", "It is deadlocked.");
+        output.trouble = kDeadlock;
         output.trouble.next.push_back(
             {QT_TRANSLATE_NOOP("text", "%1 has not returned. Goroutines wait at %2."), words});
         if (words.size() > 2 && !words[2].empty())

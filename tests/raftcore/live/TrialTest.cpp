@@ -94,6 +94,23 @@ TEST(Trials, AFailureNamesThePromiseThatItCostsAndACorrectRaftKeepsIt) {
     EXPECT_EQ(trial.timeline->present().leader(), 1U);
 }
 
+Trial tryActions(Defects defects, const std::string& actions) {
+    const std::string text =
+        R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3, "preset": "paper-basic",
+        "timing": {"electionTimers": "manual", "heartbeats": "manual"}}, "actions": [)" +
+        actions + "]}";
+    return tryScenario(settingWith(defects), "own", readScenario(text).value());
+}
+
+TEST(Trials, TheSecondVoteOfABeatenCandidateIsHarmless) {
+    const Trial trial = tryActions(Defects(Defect::clearVoteInTerm), R"(
+        {"do": "timeout", "server": 1}, {"do": "timeout", "server": 3},
+        {"do": "drop", "message": "RequestVote", "from": 3, "to": 2},
+        {"do": "delay", "message": "RequestVote", "from": 1, "to": 3, "by": 100})");
+    ASSERT_TRUE(trial.failure);
+    EXPECT_EQ(trial.failure->cost, MistakeCost::harmless) << trial.failure->text;
+}
+
 TEST(Trials, AFailingSeedIsShortenedUntilEachActionIsNeeded) {
     const TrialSetting setting = settingWith(Defects(Defect::forgetVote));
     const Trial trial = tryRandomFaults(setting, 1);

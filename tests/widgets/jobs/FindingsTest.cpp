@@ -48,7 +48,8 @@ TEST_P(LabInOneSituation, PassesOrIsLedToItsLine) {
         QRegularExpression(wanted["says"].toString().replace("HERE", markedPlaceIn(lab) + "\\b"))));
     EXPECT_EQ(finding["cost"].toString(), wanted["cost"].toString());
     bool isMissed = wanted["alsoAtRandom"].toBool();
-    for (std::uint64_t seed = 1; isMissed && seed <= 30; ++seed)
+    // These seeds have a slow service.
+    for (std::uint64_t seed = 3; isMissed && seed <= 90; seed += 3)
         isMissed = !raft::tryRandomFaults({*program, raft::inEnglish}, seed, raft::LabPart::snapshots, false).failure;
     EXPECT_FALSE(isMissed) << "by random faults";
 }

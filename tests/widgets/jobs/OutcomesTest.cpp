@@ -94,6 +94,15 @@ TEST_F(Outcomes, AProgramInAnotherLanguageIsTestedWithSnapshots) {
     expectFailure(tryOwnSituation(setting(), "contradicting-snapshot"), "it keeps those that follow");
 }
 
+TEST_F(Outcomes, ASituationThatTookADifferentCourseHasNotPassed) {
+    // To the others, this request is merely lost; but the scenario wants to delay it.
+    beforeReport("raft.outbox[:] = [m for m in raft.outbox if (raft.me, m['to'], m['type'], m['term']) != (2, 1, "
+                 "'RequestVote', 1)]");
+    const Trial trial = situation("heartbeat-clears-the-vote");
+    EXPECT_EQ(trial.outcome, TrialOutcome::notApplicable);
+    EXPECT_NE(trial.reason.find("different course"), std::string::npos) << trial.reason;
+}
+
 TEST_F(Outcomes, CompactingAtOnceIsNoMistake) {
     beforeReport("state.update(log=state['log'][raft.last_applied:], lastIncludedIndex=raft.last_applied)");
     EXPECT_EQ(tryOwnSituation(setting(), "behind-the-snapshot").outcome, TrialOutcome::passed);
