@@ -8239,6 +8239,10 @@ Szenario: %3
         <source>As in each example</source>
         <translation>Wie im jeweiligen Beispiel</translation>
     </message>
+    <message>
+        <source>Best for small panels</source>
+        <translation>Passend für Teilbilder</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportDialog</name>
@@ -8413,6 +8417,10 @@ Szenario: %3
     <message>
         <source>Situations with this failure: %1. Shown here: %2</source>
         <translation>Situationen mit diesem Fehler: %1. Hier gezeigt: %2</translation>
+    </message>
+    <message>
+        <source>Handler: %1</source>
+        <translation>Handler: %1</translation>
     </message>
 </context>
 <context>
@@ -23898,10 +23906,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hat die Einträge seines Leaders %2 nicht bekommen.</translation>
     </message>
     <message>
-        <source>%1 leads, and has not committed what all servers hold.</source>
-        <translation>%1 führt und hat nicht committet, was alle Server haben.</translation>
-    </message>
-    <message>
         <source>%1 has not learned what its leader %2 has committed.</source>
         <translation>%1 hat nicht erfahren, was sein Leader %2 committet hat.</translation>
     </message>
@@ -26681,10 +26685,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1, mit Snapshots</translation>
     </message>
     <message>
-        <source>The servers did not send the message that it needs.</source>
-        <translation>Die Server haben die Nachricht nicht gesendet, die sie braucht.</translation>
-    </message>
-    <message>
         <source>%1 sends “%2” on applyCh without CommandValid, so its service ignores it.</source>
         <translation>%1 sendet „%2“ ohne CommandValid auf applyCh, deshalb ignoriert sein Dienst den Befehl.</translation>
     </message>
@@ -27430,10 +27430,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>bekäme Stimmen nur von %1</translation>
     </message>
     <message>
-        <source>entries accepted; a vote has corners</source>
-        <translation>Einträge angenommen; eine Stimme hat Ecken</translation>
-    </message>
-    <message>
         <source>client&apos;s request</source>
         <translation>Client-Anfrage</translation>
     </message>
@@ -27653,6 +27649,278 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>committed, unless dashed</source>
         <extracomment>Above log entries, some of which have a dashed outline</extracomment>
         <translation>committet, außer gestrichelt</translation>
+    </message>
+    <message>
+        <source>This lab builds, and is still at its beginning. A good first step is in %1: sleep for a random time in a loop, and start an election if no leader was heard. Then fill in %2 and %3, and test part A.</source>
+        <translation>Dieses Lab lässt sich bauen und steht noch am Anfang. Ein guter erster Schritt liegt in %1: Schlafe in einer Schleife eine zufällige Zeit, und beginne eine Wahl, wenn kein Leader zu hören war. Fülle dann %2 und %3 aus, und teste Teil A.</translation>
+    </message>
+    <message>
+        <source>The loop at %1 runs on and on without waiting. Let it end, sleep, or wait for a channel or a condition.</source>
+        <translation>Die Schleife bei %1 läuft immer weiter, ohne zu warten. Lass sie enden, schlafen oder auf einen Kanal oder eine Bedingung warten.</translation>
+    </message>
+    <message>
+        <source>Two servers can win the same term, and commit different commands at one index.</source>
+        <translation>Zwei Server können denselben Term gewinnen und an einem Index verschiedene Befehle committen.</translation>
+    </message>
+    <message>
+        <source>A server that lacks a committed entry can be elected, and overwrite it.</source>
+        <translation>Ein Server, dem ein committeter Eintrag fehlt, kann gewählt werden und ihn überschreiben.</translation>
+    </message>
+    <message>
+        <source>A deposed leader can still be obeyed, and replace what its successor has committed.</source>
+        <translation>Ein abgesetzter Leader kann noch Gehör finden und ersetzen, was sein Nachfolger committet hat.</translation>
+    </message>
+    <message>
+        <source>A follower can apply an entry that its leader does not have.</source>
+        <translation>Ein Follower kann einen Eintrag anwenden, den sein Leader nicht hat.</translation>
+    </message>
+    <message>
+        <source>The leader counts on a log that the follower does not have, so a committed entry can be lost.</source>
+        <translation>Der Leader verlässt sich auf ein Log, das der Follower nicht hat. So kann ein committeter Eintrag verloren gehen.</translation>
+    </message>
+    <message>
+        <source>Until a leader replaces the stale entries, the log looks older than its snapshot. Meanwhile the server can vote for a candidate that lacks committed entries.</source>
+        <translation>Bis ein Leader die veralteten Einträge ersetzt, wirkt das Log älter als sein Snapshot. So lange kann der Server für einen Kandidaten stimmen, dem committete Einträge fehlen.</translation>
+    </message>
+    <message>
+        <source>A later leader can overwrite the entry after it has been applied.</source>
+        <translation>Ein späterer Leader kann den Eintrag überschreiben, nachdem er angewendet wurde.</translation>
+    </message>
+    <message>
+        <source>After a crash, a server can vote twice in a term, or a committed entry can be lost.</source>
+        <translation>Nach einem Absturz kann ein Server in einem Term zweimal stimmen, oder ein committeter Eintrag kann verloren gehen.</translation>
+    </message>
+    <message>
+        <source>The service can give a client the wrong answer about its command.</source>
+        <translation>Der Dienst kann einem Client eine falsche Antwort zu seinem Befehl geben.</translation>
+    </message>
+    <message>
+        <source>The services of two servers can end up in different states.</source>
+        <translation>Die Dienste zweier Server können in verschiedene Zustände geraten.</translation>
+    </message>
+    <message>
+        <source>The first vote was its own, in an election that it had lost, so only one of the two counts.</source>
+        <translation>Die erste Stimme galt ihm selbst, in einer Wahl, die er verloren hatte. Also zählt nur eine der beiden.</translation>
+    </message>
+    <message>
+        <source>Different commands were applied at one index.</source>
+        <translation>An einem Index wurden verschiedene Befehle angewendet.</translation>
+    </message>
+    <message>
+        <source>Elections come when none is needed, or fail to come when one is.</source>
+        <translation>Wahlen kommen, wenn keine nötig ist, oder bleiben aus, wenn eine nötig ist.</translation>
+    </message>
+    <message>
+        <source>The loop takes a whole processor, and blocks the server if it holds the lock. A virtual clock cannot go on beside it.</source>
+        <translation>Die Schleife belegt einen ganzen Prozessor und blockiert den Server, wenn sie die Sperre hält. Eine virtuelle Uhr kann daneben nicht weiterlaufen.</translation>
+    </message>
+    <message>
+        <source>The server is lost until it is restarted, and the same can happen to a majority.</source>
+        <translation>Der Server fällt bis zu seinem Neustart aus, und dasselbe kann einer Mehrheit passieren.</translation>
+    </message>
+    <message>
+        <source>the code that applies entries</source>
+        <translation>Code zum Anwenden der Einträge</translation>
+    </message>
+    <message>
+        <source>%1 has had %2 = %3 since event %4.</source>
+        <translation>%1 hat %2 = %3 seit Ereignis %4.</translation>
+    </message>
+    <message>
+        <source>%1 for %2 is %3. Event %4 set it.</source>
+        <translation>%1 für %2 ist %3. Ereignis %4 hat den Wert gesetzt.</translation>
+    </message>
+    <message>
+        <source>%1 for %2 is %3, but their logs agree only up to index %4. Event %5 set it.</source>
+        <translation>%1 für %2 ist %3, aber ihre Logs stimmen nur bis Index %4 überein. Ereignis %5 hat den Wert gesetzt.</translation>
+    </message>
+    <message>
+        <source>Event %1 set %2 = %3, and wrote to the disk. So it wrote before the change, or the value is not stored, or not read back.</source>
+        <translation>Ereignis %1 hat %2 = %3 gesetzt und auf die Platte geschrieben. Also wurde vor der Änderung geschrieben, oder der Wert wird nicht gespeichert oder nicht wieder gelesen.</translation>
+    </message>
+    <message>
+        <source>Event %1 set %2 = %3, and the disk did not change.</source>
+        <translation>Ereignis %1 hat %2 = %3 gesetzt, und die Platte blieb unverändert.</translation>
+    </message>
+    <message>
+        <source>The code sets %1 at %2.</source>
+        <translation>Der Code setzt %1 bei %2.</translation>
+    </message>
+    <message>
+        <source>the code that handles the reply to %1</source>
+        <translation>Code für die Antwort auf %1</translation>
+    </message>
+    <message>
+        <source>code in the background</source>
+        <translation>Code im Hintergrund</translation>
+    </message>
+    <message>
+        <source>the code behind a timer</source>
+        <translation>Code hinter einem Timer</translation>
+    </message>
+    <message>
+        <source>Event %1, at %2 ms: %3, in term %4, runs %5.</source>
+        <translation>Ereignis %1, bei %2 ms: %3 führt in Term %4 %5 aus.</translation>
+    </message>
+    <message>
+        <source>From %1: %2</source>
+        <translation>Von %1: %2</translation>
+    </message>
+    <message>
+        <source>In reply to: %1</source>
+        <translation>Als Antwort auf: %1</translation>
+    </message>
+    <message>
+        <source>Sets: %1</source>
+        <translation>Setzt: %1</translation>
+    </message>
+    <message>
+        <source>To %1: %2</source>
+        <translation>An %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 in the end: %2</source>
+        <translation>%1 am Ende: %2</translation>
+    </message>
+    <message>
+        <source>%1 before event %3: %2</source>
+        <translation>%1 vor Ereignis %3: %2</translation>
+    </message>
+    <message>
+        <source>%1 before</source>
+        <translation>%1 vorher</translation>
+    </message>
+    <message>
+        <source>%1 after</source>
+        <translation>%1 nachher</translation>
+    </message>
+    <message>
+        <source>Four servers are split into halves</source>
+        <translation>Vier Server werden in Hälften geteilt</translation>
+    </message>
+    <message>
+        <source>The service calls Snapshot after a newer one has arrived</source>
+        <translation>Der Dienst ruft Snapshot auf, nachdem ein neuerer angekommen ist</translation>
+    </message>
+    <message>
+        <source>The service calls Snapshot late, while more entries wait</source>
+        <translation>Der Dienst ruft Snapshot spät auf, während weitere Einträge warten</translation>
+    </message>
+    <message>
+        <source>The service calls Snapshot after the same one has arrived</source>
+        <translation>Der Dienst ruft Snapshot auf, nachdem derselbe angekommen ist</translation>
+    </message>
+    <message>
+        <source>It did in this run, although a majority worked.</source>
+        <translation>In diesem Lauf geschah das, obwohl eine Mehrheit funktionierte.</translation>
+    </message>
+    <message>
+        <source>%1 leads, and has not committed what a majority holds.</source>
+        <translation>%1 ist Leader und hat nicht committet, was eine Mehrheit hat.</translation>
+    </message>
+    <message>
+        <source>The terms in the logs; a snapshot covers those in brackets:</source>
+        <translation>Die Terms in den Logs; die in Klammern deckt ein Snapshot ab:</translation>
+    </message>
+    <message>
+        <source>%1 did not hold.</source>
+        <translation>%1 wurde verletzt.</translation>
+    </message>
+    <message>
+        <source>The servers did nothing wrong, but took a different course than it needs.</source>
+        <translation>Die Server haben nichts falsch gemacht, aber der Verlauf war anders als nötig.</translation>
+    </message>
+    <message>
+        <source>The goroutines of %2 wait at %1.</source>
+        <translation>Die Goroutinen von %2 warten bei %1.</translation>
+    </message>
+    <message>
+        <source>The lock was taken at %1, and is still held.</source>
+        <translation>Die Sperre wurde bei %1 genommen und wird noch gehalten.</translation>
+    </message>
+    <message>
+        <source>The lines of this log were wrapped to fit columns. Open the raw log, as your program printed it.</source>
+        <translation>Die Zeilen dieses Logs wurden für Spalten umbrochen. Öffne das rohe Log, wie dein Programm es ausgegeben hat.</translation>
+    </message>
+    <message>
+        <source>The meaning of one of the two lines is a guess. Does it give the server&apos;s own role or vote? To settle it, explain the line with “Log format…”.</source>
+        <translation>Die Bedeutung einer der beiden Zeilen ist geraten. Nennt sie die eigene Rolle oder Stimme des Servers? Erkläre die Zeile mit „Was Zeilen bedeuten …“, um das zu klären.</translation>
+    </message>
+    <message>
+        <source>Cannot be told: does line %1 give its server&apos;s own log or commitIndex? To settle it, explain the line with “Log format…”. If it does, this step is wrong:</source>
+        <translation>Nicht zu entscheiden: Nennt Zeile %1 das eigene Log oder den eigenen commitIndex ihres Servers? Erkläre die Zeile mit „Was Zeilen bedeuten …“, um das zu klären. Wenn ja, ist dieser Schritt falsch:</translation>
+    </message>
+    <message>
+        <source>the lines are wrapped</source>
+        <translation>die Zeilen sind umbrochen</translation>
+    </message>
+    <message>
+        <source>To have everything checked, print this line at the end of every handler: %1</source>
+        <translation>Damit alles geprüft wird, gib am Ende jedes Handlers diese Zeile aus: %1</translation>
+    </message>
+    <message>
+        <source>(called from %1).</source>
+        <translation>(aufgerufen von %1).</translation>
+    </message>
+    <message>
+        <source>Part %1 – failed only with random faults; %2 of %3 situations passed</source>
+        <translation>Teil %1 – nur mit zufälligen Störungen nicht bestanden; %2 von %3 Situationen gelungen</translation>
+    </message>
+    <message>
+        <source>A promise was broken</source>
+        <translation>Ein Versprechen wurde gebrochen</translation>
+    </message>
+    <message>
+        <source>A promise can break</source>
+        <translation>Ein Versprechen kann gebrochen werden</translation>
+    </message>
+    <message>
+        <source>Progress can stop</source>
+        <translation>Der Cluster kann stehen bleiben</translation>
+    </message>
+    <message>
+        <source>A harmless departure</source>
+        <translation>Eine harmlose Abweichung</translation>
+    </message>
+    <message>
+        <source>In the situation %1: %2</source>
+        <translation>In der Situation %1: %2</translation>
+    </message>
+    <message>
+        <source>These runs ended before a promise broke.</source>
+        <translation>Diese Läufe endeten, bevor ein Versprechen gebrochen wurde.</translation>
+    </message>
+    <message>
+        <source>It was seen only with an even number of servers.</source>
+        <translation>Das trat nur bei einer geraden Zahl von Servern auf.</translation>
+    </message>
+    <message>
+        <source>Vote granted</source>
+        <translation>Stimme gegeben</translation>
+    </message>
+    <message>
+        <source>the reply to RequestVote</source>
+        <translation>die Antwort auf RequestVote</translation>
+    </message>
+    <message>
+        <source>entries accepted</source>
+        <translation>Einträge angenommen</translation>
+    </message>
+    <message>
+        <source>%1 gets votes from %2</source>
+        <translation>%1 bekommt Stimmen von %2</translation>
+    </message>
+    <message>
+        <source>Each counts once its reply arrives.</source>
+        <translation>Jede zählt, sobald ihre Antwort ankommt.</translation>
+    </message>
+    <message>
+        <source>All running servers follow %1</source>
+        <translation>Alle laufenden Server folgen %1</translation>
+    </message>
+    <message>
+        <source>Its heartbeats restart their timers.</source>
+        <translation>Seine Heartbeats starten ihre Timer neu.</translation>
     </message>
 </context>
 </TS>

@@ -8225,6 +8225,10 @@ Scenario: %3
         <source>As in each example</source>
         <translation>与各示例相同</translation>
     </message>
+    <message>
+        <source>Best for small panels</source>
+        <translation>适合小图</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportDialog</name>
@@ -8398,6 +8402,10 @@ Scenario: %3
     <message>
         <source>Situations with this failure: %1. Shown here: %2</source>
         <translation>出现此错误的局面：%1 个。这里显示的是：%2</translation>
+    </message>
+    <message>
+        <source>Handler: %1</source>
+        <translation>处理函数：%1</translation>
     </message>
 </context>
 <context>
@@ -21324,10 +21332,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 还没有拿到领导者 %2 的条目。</translation>
     </message>
     <message>
-        <source>%1 leads, and has not committed what all servers hold.</source>
-        <translation>%1 是领导者，却没有提交所有服务器都已持有的内容。</translation>
-    </message>
-    <message>
         <source>%1 has not learned what its leader %2 has committed.</source>
         <translation>%1 还不知道领导者 %2 提交了什么。</translation>
     </message>
@@ -26651,10 +26655,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1（带快照）</translation>
     </message>
     <message>
-        <source>The servers did not send the message that it needs.</source>
-        <translation>服务器没有发出它所需要的消息。</translation>
-    </message>
-    <message>
         <source>%1 sends “%2” on applyCh without CommandValid, so its service ignores it.</source>
         <translation>%1 向 applyCh 发送“%2”时没有设置 CommandValid，所以它的服务会忽略这条命令。</translation>
     </message>
@@ -27400,10 +27400,6 @@ Click to go to the event that wrote it.</source>
         <translation>只有 %1 会投票给它</translation>
     </message>
     <message>
-        <source>entries accepted; a vote has corners</source>
-        <translation>条目已被接受；带尖角的是选票</translation>
-    </message>
-    <message>
         <source>client&apos;s request</source>
         <translation>客户端请求</translation>
     </message>
@@ -27623,6 +27619,278 @@ Click to go to the event that wrote it.</source>
         <source>committed, unless dashed</source>
         <extracomment>Above log entries, some of which have a dashed outline</extracomment>
         <translation>已提交（虚线除外）</translation>
+    </message>
+    <message>
+        <source>This lab builds, and is still at its beginning. A good first step is in %1: sleep for a random time in a loop, and start an election if no leader was heard. Then fill in %2 and %3, and test part A.</source>
+        <translation>这个实验可以构建，但才刚起步。第一步可以从 %1 开始：在循环中休眠一段随机时间，如果没有收到领导者的消息就发起选举。然后补全 %2 和 %3，再测试部分 A。</translation>
+    </message>
+    <message>
+        <source>The loop at %1 runs on and on without waiting. Let it end, sleep, or wait for a channel or a condition.</source>
+        <translation>%1 处的循环一直空转，从不等待。请让它结束、休眠，或者等待通道或条件变量。</translation>
+    </message>
+    <message>
+        <source>Two servers can win the same term, and commit different commands at one index.</source>
+        <translation>两台服务器可能赢得同一任期，并在同一索引提交不同的命令。</translation>
+    </message>
+    <message>
+        <source>A server that lacks a committed entry can be elected, and overwrite it.</source>
+        <translation>缺少已提交条目的服务器可能当选，并覆盖该条目。</translation>
+    </message>
+    <message>
+        <source>A deposed leader can still be obeyed, and replace what its successor has committed.</source>
+        <translation>已被取代的领导者仍可能被服从，从而替换继任者已提交的内容。</translation>
+    </message>
+    <message>
+        <source>A follower can apply an entry that its leader does not have.</source>
+        <translation>跟随者可能应用其领导者没有的条目。</translation>
+    </message>
+    <message>
+        <source>The leader counts on a log that the follower does not have, so a committed entry can be lost.</source>
+        <translation>领导者依赖跟随者并不持有的日志，因此已提交的条目可能丢失。</translation>
+    </message>
+    <message>
+        <source>Until a leader replaces the stale entries, the log looks older than its snapshot. Meanwhile the server can vote for a candidate that lacks committed entries.</source>
+        <translation>在领导者替换过时的条目之前，日志看起来比快照还旧。在此期间，服务器可能投票给缺少已提交条目的候选人。</translation>
+    </message>
+    <message>
+        <source>A later leader can overwrite the entry after it has been applied.</source>
+        <translation>条目被应用之后，仍可能被后来的领导者覆盖。</translation>
+    </message>
+    <message>
+        <source>After a crash, a server can vote twice in a term, or a committed entry can be lost.</source>
+        <translation>崩溃之后，服务器可能在同一任期投两次票，已提交的条目也可能丢失。</translation>
+    </message>
+    <message>
+        <source>The service can give a client the wrong answer about its command.</source>
+        <translation>服务可能就客户端的命令给出错误的答复。</translation>
+    </message>
+    <message>
+        <source>The services of two servers can end up in different states.</source>
+        <translation>两台服务器的服务可能进入不同的状态。</translation>
+    </message>
+    <message>
+        <source>The first vote was its own, in an election that it had lost, so only one of the two counts.</source>
+        <translation>第一票投给了自己，而那次选举它已经落败，所以两票中只有一票起作用。</translation>
+    </message>
+    <message>
+        <source>Different commands were applied at one index.</source>
+        <translation>同一索引上应用了不同的命令。</translation>
+    </message>
+    <message>
+        <source>Elections come when none is needed, or fail to come when one is.</source>
+        <translation>不需要选举时发生选举，或者需要时却没有。</translation>
+    </message>
+    <message>
+        <source>The loop takes a whole processor, and blocks the server if it holds the lock. A virtual clock cannot go on beside it.</source>
+        <translation>该循环会占满一个处理器，若持有锁还会阻塞服务器。虚拟时钟在此期间无法前进。</translation>
+    </message>
+    <message>
+        <source>The server is lost until it is restarted, and the same can happen to a majority.</source>
+        <translation>该服务器在重启之前无法工作，多数派也可能遇到同样的情况。</translation>
+    </message>
+    <message>
+        <source>the code that applies entries</source>
+        <translation>应用条目的代码</translation>
+    </message>
+    <message>
+        <source>%1 has had %2 = %3 since event %4.</source>
+        <translation>从事件 %4 起，%1 的 %2 = %3。</translation>
+    </message>
+    <message>
+        <source>%1 for %2 is %3. Event %4 set it.</source>
+        <translation>%2 对应的 %1 是 %3，由事件 %4 设置。</translation>
+    </message>
+    <message>
+        <source>%1 for %2 is %3, but their logs agree only up to index %4. Event %5 set it.</source>
+        <translation>%2 对应的 %1 是 %3，但双方的日志只到索引 %4 为止一致。该值由事件 %5 设置。</translation>
+    </message>
+    <message>
+        <source>Event %1 set %2 = %3, and wrote to the disk. So it wrote before the change, or the value is not stored, or not read back.</source>
+        <translation>事件 %1 设置了 %2 = %3，也写了磁盘。因此要么写盘早于修改，要么该值没有保存或没有读回。</translation>
+    </message>
+    <message>
+        <source>Event %1 set %2 = %3, and the disk did not change.</source>
+        <translation>事件 %1 设置了 %2 = %3，而磁盘内容没有变化。</translation>
+    </message>
+    <message>
+        <source>The code sets %1 at %2.</source>
+        <translation>代码中设置 %1 的位置：%2。</translation>
+    </message>
+    <message>
+        <source>the code that handles the reply to %1</source>
+        <translation>处理 %1 回复的代码</translation>
+    </message>
+    <message>
+        <source>code in the background</source>
+        <translation>后台代码</translation>
+    </message>
+    <message>
+        <source>the code behind a timer</source>
+        <translation>计时器触发的代码</translation>
+    </message>
+    <message>
+        <source>Event %1, at %2 ms: %3, in term %4, runs %5.</source>
+        <translation>事件 %1，%2 ms：%3 在任期 %4 执行：%5。</translation>
+    </message>
+    <message>
+        <source>From %1: %2</source>
+        <translation>来自 %1：%2</translation>
+    </message>
+    <message>
+        <source>In reply to: %1</source>
+        <translation>对应的请求：%1</translation>
+    </message>
+    <message>
+        <source>Sets: %1</source>
+        <translation>设置：%1</translation>
+    </message>
+    <message>
+        <source>To %1: %2</source>
+        <translation>发往 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 in the end: %2</source>
+        <translation>%1 最后的状态：%2</translation>
+    </message>
+    <message>
+        <source>%1 before event %3: %2</source>
+        <translation>%1 在事件 %3 之前：%2</translation>
+    </message>
+    <message>
+        <source>%1 before</source>
+        <translation>%1 之前</translation>
+    </message>
+    <message>
+        <source>%1 after</source>
+        <translation>%1 之后</translation>
+    </message>
+    <message>
+        <source>Four servers are split into halves</source>
+        <translation>四台服务器被分成两半</translation>
+    </message>
+    <message>
+        <source>The service calls Snapshot after a newer one has arrived</source>
+        <translation>更新的快照到达后，服务才调用 Snapshot</translation>
+    </message>
+    <message>
+        <source>The service calls Snapshot late, while more entries wait</source>
+        <translation>还有条目在等待时，服务才调用 Snapshot 生成快照</translation>
+    </message>
+    <message>
+        <source>The service calls Snapshot after the same one has arrived</source>
+        <translation>相同的快照到达后，服务才调用 Snapshot</translation>
+    </message>
+    <message>
+        <source>It did in this run, although a majority worked.</source>
+        <translation>本次运行中确实如此，尽管多数派工作正常。</translation>
+    </message>
+    <message>
+        <source>%1 leads, and has not committed what a majority holds.</source>
+        <translation>%1 是领导者，却没有提交多数派已持有的内容。</translation>
+    </message>
+    <message>
+        <source>The terms in the logs; a snapshot covers those in brackets:</source>
+        <translation>日志中的任期，括号内的已被快照覆盖：</translation>
+    </message>
+    <message>
+        <source>%1 did not hold.</source>
+        <translation>不成立的性质：%1。</translation>
+    </message>
+    <message>
+        <source>The servers did nothing wrong, but took a different course than it needs.</source>
+        <translation>服务器没有出错，但运行过程与该局面所需的不同。</translation>
+    </message>
+    <message>
+        <source>The goroutines of %2 wait at %1.</source>
+        <translation>%2 的各 goroutine 等待的位置：%1。</translation>
+    </message>
+    <message>
+        <source>The lock was taken at %1, and is still held.</source>
+        <translation>锁是在 %1 获取的，至今没有释放。</translation>
+    </message>
+    <message>
+        <source>The lines of this log were wrapped to fit columns. Open the raw log, as your program printed it.</source>
+        <translation>这份日志为了分栏而折行。请打开你的程序直接打印的原始日志。</translation>
+    </message>
+    <message>
+        <source>The meaning of one of the two lines is a guess. Does it give the server&apos;s own role or vote? To settle it, explain the line with “Log format…”.</source>
+        <translation>两行中有一行的含义是猜测的。它写的是该服务器自己的角色或投票吗？要弄清楚，请用“日志格式…”说明这一行。</translation>
+    </message>
+    <message>
+        <source>Cannot be told: does line %1 give its server&apos;s own log or commitIndex? To settle it, explain the line with “Log format…”. If it does, this step is wrong:</source>
+        <translation>无法判断：第 %1 行写的是该服务器自己的日志或 commitIndex 吗？要弄清楚，请用“日志格式…”说明这一行。如果是，这一步就是错的：</translation>
+    </message>
+    <message>
+        <source>the lines are wrapped</source>
+        <translation>内容被折行</translation>
+    </message>
+    <message>
+        <source>To have everything checked, print this line at the end of every handler: %1</source>
+        <translation>要检查全部内容，请在每个处理函数的末尾打印这一行：%1</translation>
+    </message>
+    <message>
+        <source>(called from %1).</source>
+        <translation>（调用自 %1）。</translation>
+    </message>
+    <message>
+        <source>Part %1 – failed only with random faults; %2 of %3 situations passed</source>
+        <translation>部分 %1，仅在随机故障下未通过；%3 个局面中通过 %2 个</translation>
+    </message>
+    <message>
+        <source>A promise was broken</source>
+        <translation>违反了一项保证</translation>
+    </message>
+    <message>
+        <source>A promise can break</source>
+        <translation>可能违反一项保证</translation>
+    </message>
+    <message>
+        <source>Progress can stop</source>
+        <translation>可能停滞不前</translation>
+    </message>
+    <message>
+        <source>A harmless departure</source>
+        <translation>无害的偏差</translation>
+    </message>
+    <message>
+        <source>In the situation %1: %2</source>
+        <translation>在局面 %1 中：%2</translation>
+    </message>
+    <message>
+        <source>These runs ended before a promise broke.</source>
+        <translation>这些运行在违反保证之前就结束了。</translation>
+    </message>
+    <message>
+        <source>It was seen only with an even number of servers.</source>
+        <translation>只在服务器数量为偶数时出现。</translation>
+    </message>
+    <message>
+        <source>Vote granted</source>
+        <translation>同意投票</translation>
+    </message>
+    <message>
+        <source>the reply to RequestVote</source>
+        <translation>对 RequestVote 的回复</translation>
+    </message>
+    <message>
+        <source>entries accepted</source>
+        <translation>条目已接受</translation>
+    </message>
+    <message>
+        <source>%1 gets votes from %2</source>
+        <translation>%1 得到 %2 的选票</translation>
+    </message>
+    <message>
+        <source>Each counts once its reply arrives.</source>
+        <translation>每一票在回复到达后才计入。</translation>
+    </message>
+    <message>
+        <source>All running servers follow %1</source>
+        <translation>所有运行中的服务器都跟随 %1</translation>
+    </message>
+    <message>
+        <source>Its heartbeats restart their timers.</source>
+        <translation>它的心跳会重置它们的计时器。</translation>
     </message>
 </context>
 </TS>
