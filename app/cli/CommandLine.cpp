@@ -233,8 +233,13 @@ private:
             return tl::unexpected(taken.error());
         if (mode_ == Mode::test)
             return checkReport(given_.check.junit, parser_.positionalArguments()).map([&]() -> Command {
-                return TestArguments{program, given_.run.output == Output::json, given_.check.junit, given_.minutes,
-                                     given_.part};
+                return TestArguments{program,
+                                     given_.run.output == Output::json,
+                                     given_.check.junit,
+                                     given_.minutes,
+                                     given_.part,
+                                     given_.situation,
+                                     given_.savedSituation};
             });
         return clusterOf(given_).map([&program](const raft::ClusterConfiguration& cluster) -> Command {
             return WindowArguments{cluster, {}, false, program};

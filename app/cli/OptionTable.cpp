@@ -252,6 +252,9 @@ static std::vector<Option> checkOptions(Given& to) {
         {kTest, "part", "PART", "only this part of the lab: elections, log, persistence or snapshots",
          named(std::vector<const char*>{"A", "B", "C", "D"},
                [&to](auto position) { to.part = static_cast<std::size_t>(position); })},
+        {kTest, "situation", "NAME", "plays only this situation, and lists its actions",
+         someText(to.situation, "a name that a finding gives")},
+        {kTest, "o", "OUT", "saves the run of that situation", someText(to.savedSituation, "a .raft file")},
         {kTest, "minutes", "N", "goes on with random faults for so long, or until a seed has failed and is shortened",
          minutes},
     };

@@ -58,6 +58,8 @@ struct Given {
     CheckArguments check;
     double minutes = 0;
     std::optional<std::size_t> part;
+    QString situation;
+    QString savedSituation;
 };
 
 /// All options, group by group. They store their values in `to`, which must outlive them.
