@@ -190,6 +190,18 @@ void allCrash(SituationRunner& run) {
     run.rebootAll();
 }
 
+/// A log is changed without growing, and no later entry gives its server another reason to write.
+void crashAfterConflict(SituationRunner& run) {
+    const ServerId old = run.settle().leader;
+    run.isolate(old);
+    run.submit(old, 2);
+    run.agree(run.allBut(old));
+    const Index applied = run.now().server(old % 3 + 1).lastApplied;
+    run.act(action::HealAll());
+    run.expect(run.wait([&] { return run.now().server(old).lastApplied >= applied; }, 3 * kOneSecond));
+    run.reboot(old);
+}
+
 /// Of the two servers that hold an entry, only one comes back.
 template <bool isLeader>
 void oneCopyIsLeft(SituationRunner& run) {
@@ -225,6 +237,8 @@ constexpr OwnSituation kOwnSituations[] = {
     {"leads-again", QT_TRANSLATE_NOOP("text", "A deposed leader leads again"), LabPart::log, leadsAgain},
     {"two-halves", QT_TRANSLATE_NOOP("text", "Four servers are split into halves"), LabPart::log, twoHalves, {}, 4},
     {"basics", QT_TRANSLATE_NOOP("text", "A command, and a crash of all servers"), LabPart::persistence, allCrash},
+    {"crash-after-a-conflict", QT_TRANSLATE_NOOP("text", "A crash right after entries were replaced"),
+     LabPart::persistence, crashAfterConflict},
     {"only-the-leaders-copy", QT_TRANSLATE_NOOP("text", "Only the leader's copy of an entry is left"),
      LabPart::persistence, oneCopyIsLeft<true>},
     {"only-a-followers-copy", QT_TRANSLATE_NOOP("text", "Only a follower's copy of an entry is left"),

@@ -249,6 +249,7 @@ bool TrialRunner::agree(const ServerSet& group) {
         return false;
     const Time deadline = now().now() + patience();
     std::vector<Command> given;
+    std::optional<Term> term;
     const auto isApplied = [&](const Command& command) {
         bool byAll = true;
         for (const ServerId id : group)
@@ -260,7 +261,12 @@ bool TrialRunner::agree(const ServerSet& group) {
     while (!failure_ && now().now() < deadline && wait([&] { return leaderOf(group) != 0; }, deadline - now().now())) {
         const Time until = now().now() + kAttempt;
         const ServerId leader = leaderOf(group);
-        act(action::Submit{given.emplace_back(newCommand()), leader});
+        const PersistentState& own = now().server(leader).persistent;
+        // A leader that has taken a command has to finish it. One more would rescue servers that lag by an entry.
+        const bool isTaken = std::exchange(term, own.currentTerm) == own.currentTerm &&
+                             (indexOf(given.back(), own.log) != 0 || hasApplied(leader, given.back()));
+        if (!isTaken)
+            act(action::Submit{given.emplace_back(newCommand()), leader});
         if (!traits().tellsApplied && !(knows(part::kLog) && knows(part::kCommitIndex))) {
             giveUp(QT_TRANSLATE_NOOP(
                 "text",
