@@ -278,7 +278,9 @@ private:
 
     void traceNextIndex(ServerId leader, ServerId follower) {
         const TracedStep* origin = lastChangeFor(leader, "nextIndex", follower);
-        const OwnVariable* variable = origin ? origin->changeOf("nextIndex")->after : nullptr;
+        if (!origin)
+            return;
+        const OwnVariable* variable = origin->changeOf("nextIndex")->after;
         if (const auto value = itemOfServer(variable, follower, live_.traits().first)) {
             add({QT_TRANSLATE_NOOP("text", "%1 for %2 is %3. Event %4 set it."),
                  {variable->name, nameOf(follower), number(*value), number(origin->event)}});
