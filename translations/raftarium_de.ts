@@ -27922,5 +27922,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Its heartbeats restart their timers.</source>
         <translation>Seine Heartbeats starten ihre Timer neu.</translation>
     </message>
+    <message>
+        <source>A crash right after entries were replaced</source>
+        <translation>Ein Absturz gleich nach dem Ersetzen von Einträgen</translation>
+    </message>
 </context>
 </TS>

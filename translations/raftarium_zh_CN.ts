@@ -27892,5 +27892,9 @@ Click to go to the event that wrote it.</source>
         <source>Its heartbeats restart their timers.</source>
         <translation>它的心跳会重置它们的计时器。</translation>
     </message>
+    <message>
+        <source>A crash right after entries were replaced</source>
+        <translation>条目刚被替换就崩溃</translation>
+    </message>
 </context>
 </TS>

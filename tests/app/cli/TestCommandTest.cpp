@@ -165,6 +165,8 @@ TEST(TestCommand, AFailureToStartExitsWithTwo) {
     expectRefusal({"--", "no-such-program"}, "“no-such-program” cannot be started");
     expectRefusal({"--", "/bin/sh", "-c", "echo broken >&2; exit 7"}, "exit status 7");
     expectRefusal({"--part", "E", "--", "true"}, "A, B, C, D");
+    expectRefusal({"-o", "run.raft", "--", "true"}, "allowed: --situation NAME -o OUT");
+    expectRefusal({"--situation", "basics", "--minutes", "1", "--", "true"}, "cannot be combined with --situation");
     expectRefusal({}, "test FOLDER, test -- COMMAND");
 }
 
