@@ -164,7 +164,13 @@ QMap<QString, QString> LabOverlay::files() const {
 raft::CodePlaces LabOverlay::places() const {
     raft::CodePlaces all;
     const QRegularExpression field = goPattern(QStringLiteral(R"(\.(\w+)(\[(?:[^][]++|(?2))*\])*)"));
+    // The lines that make a value of each type, and the type of "RequestVote.args", "RequestVote.reply" and so on.
+    std::map<QString, std::vector<std::string>> made;
+    std::map<QString, QString> messages;
     for (const QString& path : sourcesIn(package_)) {
+        // It belongs to the course, and its fields can have the same names as Raft's.
+        if (path.endsWith(u"/persister.go"))
+            continue;
         const QString text = textOf(path).remove(goPattern(QStringLiteral("//.*")));
         const auto matches = [&text](const char* pattern) {
             return goPattern(QLatin1String(pattern)).globalMatch(text);
@@ -179,7 +185,18 @@ raft::CodePlaces LabOverlay::places() const {
             for (const QRegularExpressionMatch& target : field.globalMatch(each.captured(1)))
                 all.assignments[target.captured(1).toStdString()].push_back(place(each));
         }
+        for (const QRegularExpressionMatch& each : matches(R"((?|\b(\w+)\{|\bnew\((\w+)\)|\bvar \w+ (\w+)))"))
+            made[each.captured(1)].push_back(place(each));
+        for (const QRegularExpressionMatch& each :
+             matches(R"(^func \(\w+ \*Raft\) *(\w+)\(\w+ \*?(\w+),\s*\w+ \*(\w+)\))")) {
+            messages[each.captured(1) + QLatin1String(".args")] = each.captured(2);
+            messages[each.captured(1) + QLatin1String(".reply")] = each.captured(3);
+        }
         all.isHandout = all.isHandout || matches(R"(^func \(\w+ \*Raft\) RequestVote\(.*\{\s*\})").hasNext();
+    }
+    for (const auto& [name, type] : messages) {
+        if (made.contains(type))
+            all.assignments[name.toStdString()] = made[type];
     }
     return all;
 }

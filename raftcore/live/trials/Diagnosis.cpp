@@ -345,16 +345,26 @@ private:
             addDetail({QT_TRANSLATE_NOOP("text", "The code sets %1 at %2."), {variable.name, listOf(found->second)}});
     }
 
+    [[nodiscard]] static std::string typeOf(const LiveMessage& sent) {
+        return sent.type.empty() ? std::string(messageKindName(sent.message.kind())) : sent.type.text();
+    }
+
+    /// The lines that make the ".args" or the ".reply" of a request; empty if they are not known.
+    [[nodiscard]] std::string linesThatMake(const std::string& request, const char* part) const {
+        const auto found = places_.assignments.find(request + part);
+        return found == places_.assignments.end() ? std::string() : listOf(found->second);
+    }
+
     [[nodiscard]] std::string handlerOf(const TracedStep& step) const {
-        const auto typeOf = [](const SentMessage& letter) {
-            return letter.sent.type.empty() ? std::string(messageKindName(letter.sent.message.kind()))
-                                            : letter.sent.type.text();
-        };
         if (const SentMessage* letter = step.note->arrived) {
-            return letter->request ? Text(QT_TRANSLATE_NOOP("text", "the code that handles the reply to %1"),
-                                          {typeOf(*letter->request)})
-                                         .in(say_)
-                                   : places_.located(typeOf(*letter));
+            if (!letter->request)
+                return places_.located(typeOf(letter->sent));
+            // A reply has no function of its own. It is handled after the call, for which its variable was made.
+            const std::string lines = linesThatMake(typeOf(letter->request->sent), ".reply");
+            return Text(lines.empty() ? QT_TRANSLATE_NOOP("text", "the code that handles the reply to %1")
+                                      : QT_TRANSLATE_NOOP("text", "the code that handles the reply to %1 (after %2)"),
+                        {typeOf(letter->request->sent), lines})
+                .in(say_);
         }
         const bool isLab = live_.traits().isLab;
         if (step.note->isStart)
@@ -380,6 +390,8 @@ private:
                        {nameOf(letter->sent.message.from), messageInWords(*letter)}});
             if (letter->request)
                 addDetail({QT_TRANSLATE_NOOP("text", "In reply to: %1"), {messageInWords(*letter->request)}});
+            else if (step->event == failure_.event)
+                tellOrigin(typeOf(letter->sent));
         }
         std::vector<std::string> changes;
         for (const VariableChange& each : step->changes) {
@@ -395,6 +407,14 @@ private:
             addDetail({QT_TRANSLATE_NOOP("text", "To %1: %2"),
                        {nameOf(sent.message.to), messageInWords(sent.message, sent.fields.text())}});
         }
+        if (step->event == failure_.event && !step->seen->sent.empty())
+            tellOrigin(messageKindName(step->seen->sent.front().message.kind()));
+    }
+
+    /// A wrong field of a request is the mistake of the code that fills it in.
+    void tellOrigin(const std::string& type) {
+        if (const std::string lines = linesThatMake(type, ".args"); !lines.empty())
+            addDetail({QT_TRANSLATE_NOOP("text", "The code fills in this %1 at %2."), {type, lines}});
     }
 
     void tellVariables(ServerId server, EventIndex end) {

@@ -143,6 +143,22 @@ TEST(TestCommand, OneSituationIsRepeatedExplainedAndSaved) {
     EXPECT_TRUE(testedWith(arguments).second.contains("allowed: a name such as run.raft"));
 }
 
+TEST(TestCommand, AWrongRequestLeadsToTheLineThatFillsItIn) {
+    SKIP_WITHOUT("go");
+    const LabCopy lab("2025");
+    lab.replace("rf.offset, rf.log[0].Term, rf.snapshot", "rf.offset, rf.termAt(rf.last()), rf.snapshot");
+    const QString words = run({"test", "--situation", "never-steps-back-with-snapshots", lab.folder()}).results;
+    QFile source(lab.path("src/raft1/raft.go"));
+    ASSERT_TRUE(source.open(QIODevice::ReadOnly));
+    const QByteArrayList lines = source.readAll().split('\n');
+    const auto lineAfter = [&](const QString& text) {
+        return lines.value(QRegularExpression(text + R"( raft1/raft.go:(\d+))").match(words).captured(1).toInt() - 1);
+    };
+
+    EXPECT_TRUE(lineAfter("fills in this InstallSnapshot at").contains("rf.termAt(rf.last())")) << words.toStdString();
+    EXPECT_TRUE(lineAfter("reply to AppendEntries .after").contains("new(AppendEntriesReply)"));
+}
+
 void expectRefusal(const QStringList& arguments, const char* words) {
     const ProcessResult ran = run(QStringList("test") + arguments);
     EXPECT_EQ(ran.status, 2) << words;
