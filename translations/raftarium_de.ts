@@ -8322,6 +8322,10 @@ Szenario: %3
         <extracomment>Seconds of a video</extracomment>
         <translation>%1 von %2 s</translation>
     </message>
+    <message>
+        <source>Type a heading, or it is “Raft”</source>
+        <translation>Ohne Eingabe: „Raft“</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportJob</name>
@@ -27911,10 +27915,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 bekommt Stimmen von %2</translation>
     </message>
     <message>
-        <source>Each counts once its reply arrives.</source>
-        <translation>Jede zählt, sobald ihre Antwort ankommt.</translation>
-    </message>
-    <message>
         <source>All running servers follow %1</source>
         <translation>Alle laufenden Server folgen %1</translation>
     </message>
@@ -27925,6 +27925,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A crash right after entries were replaced</source>
         <translation>Ein Absturz gleich nach dem Ersetzen von Einträgen</translation>
+    </message>
+    <message>
+        <source>the code that handles the reply to %1 (after %2)</source>
+        <translation>Code für die Antwort auf %1 (nach %2)</translation>
+    </message>
+    <message>
+        <source>The code fills in this %1 at %2.</source>
+        <translation>Der Code füllt dieses %1 bei %2 aus.</translation>
+    </message>
+    <message>
+        <source>Each is added to its own vote once the reply arrives.</source>
+        <translation>Jede kommt zu seiner eigenen hinzu, sobald die Antwort ankommt.</translation>
     </message>
 </context>
 </TS>

@@ -8307,6 +8307,10 @@ Scenario: %3
         <extracomment>Seconds of a video</extracomment>
         <translation>第 %1 秒，共 %2 秒</translation>
     </message>
+    <message>
+        <source>Type a heading, or it is “Raft”</source>
+        <translation>不填则为“Raft”</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportJob</name>
@@ -27881,10 +27885,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 得到 %2 的选票</translation>
     </message>
     <message>
-        <source>Each counts once its reply arrives.</source>
-        <translation>每一票在回复到达后才计入。</translation>
-    </message>
-    <message>
         <source>All running servers follow %1</source>
         <translation>所有运行中的服务器都跟随 %1</translation>
     </message>
@@ -27895,6 +27895,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A crash right after entries were replaced</source>
         <translation>条目刚被替换就崩溃</translation>
+    </message>
+    <message>
+        <source>the code that handles the reply to %1 (after %2)</source>
+        <translation>处理 %1 回复的代码（在 %2 之后）</translation>
+    </message>
+    <message>
+        <source>The code fills in this %1 at %2.</source>
+        <translation>代码在 %2 填写这条 %1。</translation>
+    </message>
+    <message>
+        <source>Each is added to its own vote once the reply arrives.</source>
+        <translation>每一票在回复到达后，才与它自己的一票一起计入。</translation>
     </message>
 </context>
 </TS>

@@ -203,6 +203,7 @@ TEST_F(ExportingTest, WithoutCaptionsAStretchIsChosenByItsEvents) {
 
     const ExportSettings settings = dynamic_cast<ExportDialog&>(*dialog).settings();
     EXPECT_EQ(settings.from.value().events, session().events() - 1);
+    EXPECT_GT(settings.from.value().time, session().cluster().now() - 5'000);
     EXPECT_EQ(settings.to.value().events, session().events());
 }
 

@@ -79,6 +79,8 @@ constexpr std::array kPapers{QSizeF(kColumn, 0), QSizeF(kPage, 0), QSizeF(160, 9
 constexpr int kByLength = 3;
 /// The item role for a moment's key, stored in addition to its event count.
 constexpr int kKey = Qt::UserRole + 1;
+/// The same for its time, if that is later than its last event.
+constexpr int kExactTime = Qt::UserRole + 2;
 /// The row of the space-time diagram in the list of contents; even as one picture, it has a beginning and an end.
 constexpr int kSpaceTime = 3;
 /// The row in the list of moments that takes all branches.
@@ -103,7 +105,9 @@ void setChosen(QComboBox& box, const Table& table, const Value& value) {
     box.setCurrentIndex(static_cast<int>(std::find(table.begin(), table.end(), value) - table.begin()));
 }
 
-ExportPlace place(const QComboBox& moments) { return {moments.currentData().toULongLong(), 0}; }
+ExportPlace place(const QComboBox& moments) {
+    return {moments.currentData().toULongLong(), moments.currentData(kExactTime).toLongLong()};
+}
 
 QStandardItem& rowOf(const QComboBox& box, int row) {
     return *qobject_cast<QStandardItemModel*>(box.model())->item(row);
@@ -261,6 +265,7 @@ void ExportChoices::addMoment(const QString& words, raft::EventIndex events, con
 /// ends with.
 void ExportChoices::addKeyEvents() {
     constexpr int kMostListed = 40;
+    constexpr raft::Time kJustBefore = 2'000;
     const raft::BranchHistory& history = session_.timeline().history();
     const raft::EventFilter filter{raft::mark::kAction | raft::mark::kElection | raft::mark::kLeader};
     std::vector<raft::EventIndex> events;
@@ -272,6 +277,8 @@ void ExportChoices::addKeyEvents() {
         const QString words = QString::fromStdString(pictureWords().headline(book.at(event).headline));
         addMoment(words, event + 1, QStringLiteral("event %1 %2").arg(QString::number(event), words));
         from_->setItemData(from_->count() - 1, static_cast<qulonglong>(event));
+        from_->setItemData(from_->count() - 1, static_cast<qlonglong>(history.timeAfter(event + 1) - kJustBefore),
+                           kExactTime);
     }
 }
 
@@ -437,6 +444,7 @@ void ExportChoices::applyChoices() {
     for (QCheckBox* check : {clips_, notes_})
         check->setVisible(format().kind == Kind::deck);
     if (kind_ == Kind::picture) {
+        legend_->setVisible(content_->currentIndex() != kSpaceTime);
         outlines_->setVisible(picture_->currentIndex() > 0);
         for (const QComboBox* moments : {from_, to_})
             moments->parentWidget()->setVisible(content_->currentIndex() == kSpaceTime || each_->currentIndex() > 0);
@@ -499,9 +507,12 @@ QString ExportChoices::ending() const {
 }
 
 scene::Layout ExportChoices::chosenLayout() const {
-    // In small panels, only rows keep messages apart.
-    return entryOf(*layout_, std::array{isFigure() ? scene::Layout::rows : view_.options().layout, scene::Layout::ring,
-                                        scene::Layout::rows});
+    // A small ring has no room for logs beside its messages.
+    const bool hasEntries = std::ranges::any_of(session_.cluster().hosts(), [](const raft::Host& host) {
+        return host.server.state().persistent.log.lastIndex() > 0;
+    });
+    return entryOf(*layout_, std::array{isFigure() && hasEntries ? scene::Layout::rows : view_.options().layout,
+                                        scene::Layout::ring, scene::Layout::rows});
 }
 
 const ExportFormat& ExportChoices::format() const { return *formatOf(QStringLiteral("a.") + ending()); }

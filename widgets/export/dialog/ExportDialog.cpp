@@ -97,6 +97,7 @@ void ExportDialog::resizeEvent(QResizeEvent* event) {
 QLayout* ExportDialog::makeSide() {
     ownTitle_ = named("exportTitle", new QLineEdit);
     ownTitle_->setMaxLength(200);
+    ownTitle_->setPlaceholderText(tr("Type a heading, or it is “Raft”"));
     connect(ownTitle_, &QLineEdit::textEdited, this, &ExportDialog::renew);
     for (const Offer& each : offers_)
         subjects_->addItem(each.name);

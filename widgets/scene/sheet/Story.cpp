@@ -272,15 +272,18 @@ private:
         };
         const std::vector<std::string> voters = votersAfter(win);
         const raft::EventIndex earliest = (beats_.empty() ? begin_ : beats_.back().events) + 1;
-        if (voters.empty() || voters.size() > kMostVotersNamed || win < earliest)
+        // A server with a mistake may count in some other way.
+        if (!history_.stateAfter(win).findHost(winner)->server.defects().empty() || voters.empty() ||
+            voters.size() > kMostVotersNamed || win < earliest)
             return;
         raft::EventIndex events = win;
         while (events > earliest && votersAfter(events - 1) == voters)
             --events;
-        beats_.push_back({events,
-                          {words_.say({QT_TRANSLATE_NOOP("text", "%1 gets votes from %2"),
-                                       {timeline_.present().nameOf(winner), enumeration(voters, words_)}}),
-                           words_.say(QT_TRANSLATE_NOOP("text", "Each counts once its reply arrives."))}});
+        beats_.push_back(
+            {events,
+             {words_.say({QT_TRANSLATE_NOOP("text", "%1 gets votes from %2"),
+                          {timeline_.present().nameOf(winner), enumeration(voters, words_)}}),
+              words_.say(QT_TRANSLATE_NOOP("text", "Each is added to its own vote once the reply arrives."))}});
     }
 
     /// In a short run without captions, elections are the subject. Each term gets a text for its first candidate, and
