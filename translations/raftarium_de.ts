@@ -27935,8 +27935,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Der Code füllt dieses %1 bei %2 aus.</translation>
     </message>
     <message>
-        <source>Each is added to its own vote once the reply arrives.</source>
-        <translation>Jede kommt zu seiner eigenen hinzu, sobald die Antwort ankommt.</translation>
+        <source>With its own vote, it wins as soon as enough of these replies have arrived.</source>
+        <translation>Mit seiner eigenen Stimme gewinnt er, sobald genug dieser Antworten angekommen sind.</translation>
     </message>
 </context>
 </TS>

@@ -27905,8 +27905,8 @@ Click to go to the event that wrote it.</source>
         <translation>代码在 %2 填写这条 %1。</translation>
     </message>
     <message>
-        <source>Each is added to its own vote once the reply arrives.</source>
-        <translation>每一票在回复到达后，才与它自己的一票一起计入。</translation>
+        <source>With its own vote, it wins as soon as enough of these replies have arrived.</source>
+        <translation>加上自己的一票，只要到达的回复足够多，它就获胜。</translation>
     </message>
 </context>
 </TS>

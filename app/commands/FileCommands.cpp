@@ -384,10 +384,12 @@ void FileCommands::sayExported(const QStringList& files) {
             tr("Exported %Ln files to %1.", nullptr, static_cast<int>(files.size())).arg(first.absolutePath()));
 }
 
-/// Notes are private, so each deck has to ask for them anew.
-static QVariantMap choicesToOffer() {
+/// Notes are private, so each deck has to ask for them anew. A title belongs to its run.
+static QVariantMap choicesToOffer(bool isSameRun) {
     QVariantMap last = Settings().lastExport();
     last.remove(QStringLiteral("notes"));
+    if (!isSameRun)
+        last.remove(QStringLiteral("title"));
     return last;
 }
 
@@ -395,16 +397,20 @@ void FileCommands::askExport() {
     // Nobody wants a picture of the spare run behind a text slide.
     if (work_.lecturePlayer.slide())
         return askExportOfLecture();
-    openExport()->choose(choicesToOffer());
+    openExport()->choose(choicesToOffer(session_.timeline().has(exported_)));
 }
 
 void FileCommands::askExportOfLecture() {
     ExportDialog* dialog = openExport();
-    dialog->choose(choicesToOffer());
+    dialog->choose(choicesToOffer(false));
     dialog->chooseOffer(0);
 }
 
-void FileCommands::exportAgain() { openExport()->repeat(Settings().lastExport(), session_.timeline().has(exported_)); }
+void FileCommands::exportAgain() {
+    ExportDialog* dialog = openExport();
+    dialog->choose(choicesToOffer(false));
+    dialog->repeat(Settings().lastExport(), session_.timeline().has(exported_));
+}
 
 void FileCommands::askExportAll() {
     auto* dialog = new QFileDialog(window_, tr("Folder for the web page"), QFileInfo(document_.path()).path());

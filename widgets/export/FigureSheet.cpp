@@ -58,7 +58,8 @@ static std::set<scene::MessageWay> distractionsAt(ExportSource& source, const ra
 static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings& settings, std::size_t panels,
                                     std::size_t servers, raft::Index longestLog) {
     constexpr raft::Index kShortLog = 4;
-    constexpr double kPageMillimetres = 210;
+    // That leaves room for a legend and a caption in LaTeX's standard classes.
+    constexpr double kPageMillimetres = 170;
     // In pixels of the sheet.
     constexpr double kUsualPanel = 400;
     constexpr double kPanelForShortLogs = 255;

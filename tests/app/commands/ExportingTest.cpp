@@ -479,6 +479,8 @@ TEST_F(ExportingTest, TheDialogTakesATitleAndRemembersOnlyChanges) {
     ASSERT_TRUE(subtitles.open(QIODevice::ReadOnly));
     EXPECT_TRUE(subtitles.readAll().contains("\nWeek 3\n"));
     EXPECT_EQ(Settings().lastExport().keys().join(' ').toStdString(), "file frame kind rate source title video");
+    ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
+    EXPECT_EQ(openDialog("b.vtt")->findChild<QLineEdit*>("exportTitle")->text(), "Week 3");
 }
 
 TEST_F(ExportingTest, AFileIsReplacedOnlyWhenTheUserAgrees) {

@@ -300,12 +300,16 @@ QVariantMap ExportDialog::chosen() const {
 void ExportDialog::choose(const QVariantMap& before) {
     if (before.isEmpty())
         return;
+    if (before.contains(QStringLiteral("title"))) {
+        ownTitle_->setText(before.value(QStringLiteral("title")).toString());
+        ownTitle_->setModified(true);
+        renameFile();
+    }
     purposes_->setPurpose(ExportChoices::purposeIn(before));
     choices_->choose(before);
 }
 
 void ExportDialog::repeat(const QVariantMap& before, bool isSameRun) {
-    choose(before);
     // The export of something else must not be overwritten.
     const auto same = std::ranges::find_if(offers_, [&](const Offer& each) {
         const bool hasSameFile = before.value(QStringLiteral("source")) == each.file;
@@ -316,9 +320,8 @@ void ExportDialog::repeat(const QVariantMap& before, bool isSameRun) {
     });
     if (before.isEmpty() || same == offers_.end())
         return;
+    choose(before);
     chooseOffer(static_cast<int>(same - offers_.begin()));
-    ownTitle_->setText(before.value(QStringLiteral("title"), offer().title).toString());
-    ownTitle_->setModified(before.contains(QStringLiteral("title")));
     path_->setText(before.value(QStringLiteral("file")).toString());
     run();
 }

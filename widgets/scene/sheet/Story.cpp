@@ -283,7 +283,8 @@ private:
             {events,
              {words_.say({QT_TRANSLATE_NOOP("text", "%1 gets votes from %2"),
                           {timeline_.present().nameOf(winner), enumeration(voters, words_)}}),
-              words_.say(QT_TRANSLATE_NOOP("text", "Each is added to its own vote once the reply arrives."))}});
+              words_.say(QT_TRANSLATE_NOOP(
+                  "text", "With its own vote, it wins as soon as enough of these replies have arrived."))}});
     }
 
     /// In a short run without captions, elections are the subject. Each term gets a text for its first candidate, and
