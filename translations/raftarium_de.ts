@@ -4001,8 +4001,8 @@ Szenario: %3
         <translation>eine halbe Partition (8)</translation>
     </message>
     <message>
-        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. Watch S1&apos;s nextIndex and matchIndex for b.</source>
-        <translation>Jetzt hört auch b von S1. Das Log von b endet an Index 4. S1 weiß das nicht und beginnt mit derselben Nachricht wie bei a. Achte auf nextIndex und matchIndex, die S1 für b führt.</translation>
+        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. Watch nextIndex and matchIndex beside each log.</source>
+        <translation>Jetzt hört auch b von S1. Das Log von b endet an Index 4. S1 weiß das nicht und beginnt mit derselben Nachricht wie bei a. Achte auf nextIndex und matchIndex neben jedem Log.</translation>
     </message>
     <message>
         <source>The first three red lines are the longest. In the paper, 150 to 155 ms does much better. That takes requests which arrive within those 5 ms, and ours need 5 to 15 ms.</source>

@@ -3994,8 +3994,8 @@ Scenario: %3
         <translation>半个分区（8）</translation>
     </message>
     <message>
-        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. Watch S1&apos;s nextIndex and matchIndex for b.</source>
-        <translation>现在 b 也能收到 S1 的消息了。它的日志止于索引 4。S1 并不知道这一点，起初发送的消息与发给 a 的相同。注意 S1 为 b 记录的 nextIndex 和 matchIndex。</translation>
+        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. Watch nextIndex and matchIndex beside each log.</source>
+        <translation>现在 b 也能收到 S1 的消息了。它的日志止于索引 4。S1 并不知道这一点，起初发送的消息与发给 a 的相同。注意每条日志旁的 nextIndex 和 matchIndex。</translation>
     </message>
     <message>
         <source>The first three red lines are the longest. In the paper, 150 to 155 ms does much better. That takes requests which arrive within those 5 ms, and ours need 5 to 15 ms.</source>
