@@ -3,7 +3,11 @@
 
 /// The window's panels, on the projector.
 
+#include "widgets/scene/frame/Frame.h"
+
 #include <QObject>
+
+#include <optional>
 
 namespace raftarium {
 
