@@ -132,6 +132,26 @@ std::string leadersOf(const raft::Cluster& cluster, const Words& words) {
                       {name(0), term(0), name(1), term(1)}});
 }
 
+std::vector<std::string> candidateNames(const raft::Cluster& cluster, raft::Term term) {
+    std::vector<std::string> names;
+    for (const raft::Host& host : cluster.hosts()) {
+        const raft::ServerState& state = host.server.state();
+        if (!host.stopped && state.role == raft::Role::candidate && state.persistent.currentTerm == term)
+            names.push_back(cluster.nameOf(host.id()));
+    }
+    return names;
+}
+
+std::vector<std::string> voterNames(const raft::Cluster& cluster, raft::ServerId candidate, raft::Term term) {
+    std::vector<std::string> names;
+    for (const raft::Host& host : cluster.hosts()) {
+        const raft::PersistentState& state = host.server.state().persistent;
+        if (host.id() != candidate && state.currentTerm == term && state.votedFor == candidate)
+            names.push_back(cluster.nameOf(host.id()));
+    }
+    return names;
+}
+
 std::string outcomeOf(const raft::Timeline& timeline, raft::EventIndex from, EventBook& book, const Words& words) {
     const raft::Cluster& cluster = timeline.present();
     const auto broken = raft::brokenIn(timeline, timeline.branch(), cluster.eventCount());

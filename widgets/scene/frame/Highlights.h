@@ -14,6 +14,12 @@ namespace scene {
 /// Names the leaders, without a full stop: "S3 leads term 2". Empty if a log does not say.
 std::string leadersOf(const raft::Cluster& cluster, const Words& words);
 
+/// The running candidates of this term.
+std::vector<std::string> candidateNames(const raft::Cluster& cluster, raft::Term term);
+
+/// The other servers that are in this term and have voted for the candidate.
+std::vector<std::string> voterNames(const raft::Cluster& cluster, raft::ServerId candidate, raft::Term term);
+
 /// The outcome of the run from event `from` to the current moment: the broken property, or else the leaders and the
 /// outcomes of the clients' commands.
 std::string outcomeOf(const raft::Timeline& timeline, raft::EventIndex from, EventBook& book, const Words& words);

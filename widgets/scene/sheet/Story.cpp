@@ -261,14 +261,7 @@ private:
         const raft::ServerId winner = history_.record(win).server;
         const raft::Term term = history_.stateAfter(win).server(winner).persistent.currentTerm;
         const auto votersAfter = [&](raft::EventIndex events) {
-            const raft::Cluster cluster = history_.stateAfter(events);
-            std::vector<std::string> names;
-            for (const raft::Host& host : cluster.hosts()) {
-                const raft::PersistentState& state = host.server.state().persistent;
-                if (host.id() != winner && state.currentTerm == term && state.votedFor == winner)
-                    names.push_back(cluster.nameOf(host.id()));
-            }
-            return names;
+            return voterNames(history_.stateAfter(events), winner, term);
         };
         const std::vector<std::string> voters = votersAfter(win);
         const raft::EventIndex earliest = (beats_.empty() ? begin_ : beats_.back().events) + 1;
@@ -302,12 +295,7 @@ private:
                 continue;
             const raft::Cluster cluster = history_.stateAfter(each.event + 1);
             const raft::Term term = cluster.server(history_.record(each.event).server).persistent.currentTerm;
-            std::vector<std::string> rivals;
-            for (const raft::Host& host : cluster.hosts()) {
-                const raft::ServerState& state = host.server.state();
-                if (!host.stopped && state.role == raft::Role::candidate && state.persistent.currentTerm == term)
-                    rivals.push_back(cluster.nameOf(host.id()));
-            }
+            const std::vector<std::string> rivals = candidateNames(cluster, term);
             SheetText text = textOf(book_.at(each.event));
             if (rivals.size() > 1)
                 text = {words_.say({QT_TRANSLATE_NOOP("text", "Several candidates in term %1: %2"),
