@@ -251,7 +251,9 @@ void ExportChoices::addChecks() {
 void ExportChoices::addMoment(const QString& words, raft::EventIndex events, const QString& key) {
     constexpr int kLongest = 24;
     const raft::Time time = session_.timeline().history().timeAfter(events);
-    const QString shown = words.size() > kLongest ? words.left(kLongest - 1) + QStringLiteral("…") : words;
+    // A caption can be a paragraph. An event needs all of its few words, since they end with the term.
+    const bool isCut = words.size() > kLongest && key.startsWith(QLatin1String("caption "));
+    const QString shown = isCut ? words.left(kLongest - 1) + QStringLiteral("…") : words;
     for (QComboBox* moments : {from_, to_, preview_}) {
         //: A moment of the run, and its time in seconds
         moments->addItem(tr("%1 · %2 s").arg(shown, QLocale().toString(static_cast<double>(time) / 1e6, 'f', 3)),
