@@ -39,7 +39,7 @@ Pages::Pages(MainWindow& window) : WindowPart(window), reading_(new ReadingBar(w
     connect(page, &IntroductionPage::courseWanted, this, [this] { window_.learning().open(1); });
     connect(page, &IntroductionPage::breakingWanted, this, [this] {
         lessons_.leave();
-        window_.searches().openMistakes();
+        window_.searches().openDefects();
     });
 }
 

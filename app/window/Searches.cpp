@@ -26,7 +26,7 @@ Searches::Searches(MainWindow& window)
     , questions_(&window.part<QuestionsPanel>())
     , breakPanel_(panels_.panel(panelId::kBreak))
     , questionsPanel_(panels_.panel(panelId::kQuestions)) {
-    connectMistakes();
+    connectDefects();
     connectQuestions();
     connectMenus();
     answerIn(window.part<WhyPanel>());
@@ -42,17 +42,17 @@ void Searches::takeFrom(const Searches& other) {
     }
     // The search is repeated, since its captions are in the old language.
     if (other.disaster_ && other.disaster_->isVisible()) {
-        openMistakes();
+        openDefects();
         findDisaster(other.defect_);
     }
 }
 
-void Searches::openMistakes() {
+void Searches::openDefects() {
     tabs_.open(RulesTabs::breakIt);
     enlarge(breakPanel_);
 }
 
-void Searches::connectMistakes() {
+void Searches::connectDefects() {
     // The column would show only a few of the mistakes. A lesson keeps the stage, though.
     connect(&tabs_, &RulesTabs::chosen, this, [this](RulesTabs::Page page) {
         if (page == RulesTabs::breakIt && !breakPanel_->isWindow() && !lessons_.guide())

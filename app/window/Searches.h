@@ -23,7 +23,7 @@ public:
     explicit Searches(MainWindow& window);
 
     /// Shows "Break it" in the main area.
-    void openMistakes();
+    void openDefects();
     /// Why nothing is answered now; empty if questions are.
     [[nodiscard]] QString whyWithheld() const;
     void openRun(const raft::Scenario& scenario, raft::EventIndex at, scene::Layout layout,
@@ -32,7 +32,7 @@ public:
     void takeFrom(const Searches& other);
 
 private:
-    void connectMistakes();
+    void connectDefects();
     void connectQuestions();
     void connectMenus();
     void answerIn(WhyPanel& why);

@@ -69,7 +69,7 @@ Safety::Safety(const Cluster& start) : answers_(start) {
     const StatesOf states(start);
     Look look{states, kNoEvent, start.now()};
     for (const Host& host : start.hosts())
-        lookAt(host.server.state(), look);
+        checkServer(host.server.state(), look);
     if (start.eventCount() == 0 && !start.hasGuests())
         noteCommittedAtStart(start);
     noteCause(start, 0);
@@ -152,11 +152,11 @@ bool Safety::conclude(const Cluster& end) {
 bool Safety::observe(const ServerStates& after, ServerId changed, EventIndex event, Time time) {
     Look look{after, event, time};
     if (const ServerState* state = after.find(changed))
-        lookAt(*state, look);
+        checkServer(*state, look);
     return look.held;
 }
 
-void Safety::lookAt(const ServerState& state, Look& look) {
+void Safety::checkServer(const ServerState& state, Look& look) {
     if (state.id >= seen_.size())
         seen_.resize(state.id + 1);
     Seen& seen = seen_[state.id];

@@ -127,7 +127,7 @@ private:
     [[nodiscard]] Index committedUpToTerm(Term term) const;
     void noteCommittedAtStart(const Cluster& start);
     void noteCause(const Cluster& cluster, std::size_t known);
-    void lookAt(const ServerState& state, Look& look);
+    void checkServer(const ServerState& state, Look& look);
     [[nodiscard]] bool isKnownAppend(const Log& log, const Seen& seen) const;
     void followLog(const ServerState& state, Seen& seen, Look& look);
     void checkAppendOnly(const ServerState& state, const Seen& seen, Index kept, Look& look);

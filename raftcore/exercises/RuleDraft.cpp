@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/exercises/Drafts.h"
 #include "raftcore/explore/search/Disasters.h"
 
@@ -208,15 +208,15 @@ constexpr const char* kOnlyWaits =
     QT_TRANSLATE_NOOP("text", "No promise breaks: the change only keeps servers from taking steps that Raft allows.");
 
 RuleVerdict askAbout(const HarmfulChange& change, Exercise& exercise) {
-    const Mistake& mistake = mistakeOf(change.defect);
+    const DefectText& about = defectText(change.defect);
     exercise.start = explore::setupFor(Defects(change.defect)).cluster;
     exercise.question = change.words;
     exercise.reason = change.example;
-    exercise.reason.next.push_back(mistake.breaks ? Text(QT_TRANSLATE_NOOP("text", "That breaks %1."),
-                                                         {asWords(propertyText(*mistake.breaks).title)})
-                                                  : Text(kOnlyWaits));
-    exercise.scenario = mistake.scenario;
-    return mistake.breaks ? kUnsafe : kStuck;
+    exercise.reason.next.push_back(
+        about.breaks ? Text(QT_TRANSLATE_NOOP("text", "That breaks %1."), {asWords(propertyText(*about.breaks).title)})
+                     : Text(kOnlyWaits));
+    exercise.scenario = about.scenario;
+    return about.breaks ? kUnsafe : kStuck;
 }
 
 RuleVerdict askAbout(const OptionalChange& change, Exercise& exercise) {
@@ -242,7 +242,7 @@ std::variant<HarmfulChange, OptionalChange> changeFor(const ExerciseId& id) {
             offered.emplace_back(change);
     };
     for (const HarmfulChange& change : kHarmfulChanges)
-        offer(change, mistakeOf(change.defect).breaks ? kUnsafe : kStuck);
+        offer(change, defectText(change.defect).breaks ? kUnsafe : kStuck);
     // The first edition counts all options among the harmless patterns, whatever their answers are.
     for (const OptionalChange& change : kOptionalChanges)
         offer(change, id.edition == 1 ? kHarmless : change.verdict);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/actions/Actions.h"
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/explain/Explainer.h"
 
 // Words for actions on the cluster.
@@ -307,7 +307,7 @@ public:
         for (std::size_t i = 0; i < kDefects; ++i) {
             if (set.defects.has(static_cast<Defect>(i)))
                 rules += (rules.empty() ? "" : asWords(QT_TRANSLATE_NOOP("text", "; "))) +
-                         asWords(mistakeOf(static_cast<Defect>(i)).mistake);
+                         asWords(defectText(static_cast<Defect>(i)).title);
         }
         if (set.server != 0) {
             return phrase(QT_TRANSLATE_NOOP("text", "From now on %2 skips part of what the paper requires: %1."),

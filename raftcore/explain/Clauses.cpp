@@ -93,7 +93,7 @@ std::uint32_t mattersOf(const Because& because) {
     case Reason::ownEntriesDropped:
         return matter::kDeletion;
     case Reason::ruleLeftOut:
-        return matter::kMistake;
+        return matter::kDefect;
     case Reason::commitReported:
     case Reason::commitAdvanced:
     case Reason::commitFollowed:

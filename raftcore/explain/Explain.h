@@ -38,7 +38,7 @@ inline constexpr std::uint32_t kCommit = 1U << 3;        ///< its commitIndex
 inline constexpr std::uint32_t kConfiguration = 1U << 4; ///< a configuration in force, or committed
 inline constexpr std::uint32_t kSnapshot = 1U << 5;      ///< how a snapshot changes its log
 inline constexpr std::uint32_t kRefusal = 1U << 6;       ///< a request from a server or client that it refuses
-inline constexpr std::uint32_t kMistake = 1U << 7;       ///< a rule that it leaves out
+inline constexpr std::uint32_t kDefect = 1U << 7;        ///< a rule that it leaves out
 } // namespace matter
 
 /// An event in words. All texts are templates of the translation context "text".

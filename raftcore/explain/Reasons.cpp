@@ -23,7 +23,7 @@ std::array<const ReasonRow*, kReasons> allRows() {
     std::array<const ReasonRow*, kReasons> rows{};
     for (const auto& subject :
          {electionReasons, preVoteReasons, transferReasons, followerReasons, leaderReasons, diskReasons, flowReasons,
-          snapshotReasons, membershipReasons, readReasons, clientReasons, reportedReasons, mistakeReasons}) {
+          snapshotReasons, membershipReasons, readReasons, clientReasons, reportedReasons, defectReasons}) {
         for (const ReasonRow& row : subject)
             rows[static_cast<std::size_t>(row.head.reason)] = &row;
     }

@@ -152,7 +152,7 @@ extern const std::span<const ReasonRow> membershipReasons;
 extern const std::span<const ReasonRow> readReasons;
 extern const std::span<const ReasonRow> clientReasons;
 extern const std::span<const ReasonRow> reportedReasons;
-extern const std::span<const ReasonRow> mistakeReasons;
+extern const std::span<const ReasonRow> defectReasons;
 
 /// The sentence for a reason in an event in which a rule was left out: it says what was done, without justifying it.
 /// Null where the usual sentence stays true.

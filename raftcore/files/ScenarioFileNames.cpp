@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/ScenarioFileNames.h"
 
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/protocol/ServerState.h"
 
 // The names that scenario files use for the core's enumerations.
@@ -53,7 +53,7 @@ const std::vector<const char*>& promiseNames() {
 }
 
 const std::vector<const char*>& defectNames() {
-    static const auto names = namesBy<Defect>([](Defect defect) { return mistakeOf(defect).name; }, kDefects);
+    static const auto names = namesBy<Defect>([](Defect defect) { return defectText(defect).name; }, kDefects);
     return names;
 }
 

@@ -12,7 +12,7 @@ namespace raft {
 
 namespace {
 
-constexpr EventIndex kFarthestMistake = 100'000;
+constexpr EventIndex kFarthestDefect = 100'000;
 
 /// Whether an action came after other events at the same time, as happens when the user acts while stepping.
 bool followsItsTime(const BranchHistory& history, const PlacedAction& placed) {
@@ -34,10 +34,10 @@ void chooseAgain(Action& action, const std::optional<InFlight>& message) {
 
 /// The first event of this branch, up to `event`, in which the omitted rules make a difference; `event` if there is
 /// none among the last kFarthestMistake.
-EventIndex firstMistake(const Timeline& timeline, EventIndex event) {
+EventIndex firstDefect(const Timeline& timeline, EventIndex event) {
     TimelineCursor cursor(timeline);
     const BranchId branch = timeline.branch();
-    EventIndex next = event > kFarthestMistake ? event - kFarthestMistake : 0;
+    EventIndex next = event > kFarthestDefect ? event - kFarthestDefect : 0;
     cursor.seek(branch, next);
     for (; next < event; ++next) {
         Cluster right = cursor.cluster().withoutDefects();
@@ -63,7 +63,7 @@ Expected<BranchId> followRules(Timeline& timeline, EventIndex event, const std::
         PlacedAction placed;
         bool followsItsTime;
     };
-    const EventIndex first = firstMistake(timeline, event);
+    const EventIndex first = firstDefect(timeline, event);
     std::vector<Later> later;
     for (const PlacedAction& placed : timeline.history().actions()) {
         if (placed.event < first)

@@ -10,18 +10,18 @@ namespace raft {
 /// True for a command that can come from one of our clients.
 static bool isOurs(const Command* command) { return command && command->kind != CommandKind::unnamed; }
 
-void StepJudge::lookAtService() {
+void StepJudge::checkService() {
     const bool isLab = step_.traits.isLab;
     if (step_.isStart || after_.currentTerm != term())
         promises_.taken = {};
     if (isLab)
-        lookAtGetState();
+        checkGetState();
     for (const Notice& each : step_.output.notices) {
         if (each.rule)
             report(*each.rule, each.text.source.c_str(), each.text.arguments);
     }
     for (const StartResult& each : step_.output.started)
-        lookAtStarted(each);
+        checkStarted(each);
     for (const AppliedEntry& each : step_.output.applied) {
         if (each.isSnapshot) {
             promises_.served = each.index;
@@ -29,9 +29,9 @@ void StepJudge::lookAtService() {
             continue;
         }
         if (isLab)
-            lookAtServed(each);
+            checkServed(each);
         if (isLab || !log_)
-            lookAtAgreement(each);
+            checkAgreement(each);
         else
             findInLog(each);
     }
@@ -41,7 +41,7 @@ void StepJudge::lookAtService() {
         followService();
 }
 
-void StepJudge::lookAtGetState() {
+void StepJudge::checkGetState() {
     const std::optional<Term> claimed = step_.output.claimedTerm;
     for (const SentMessage* each : step_.sent) {
         const Message& message = each->sent.message;
@@ -52,7 +52,7 @@ void StepJudge::lookAtGetState() {
     }
 }
 
-void StepJudge::lookAtStarted(const StartResult& result) {
+void StepJudge::checkStarted(const StartResult& result) {
     const std::string command = result.command->text();
     const bool isSteady = isInStep() && after_.currentTerm == term() && after_.role == before_.role;
     if (!isSteady)
@@ -79,7 +79,7 @@ void StepJudge::lookAtStarted(const StartResult& result) {
     promises_.taken.set(result.index, result.command);
 }
 
-void StepJudge::lookAtServed(const AppliedEntry& entry) {
+void StepJudge::checkServed(const AppliedEntry& entry) {
     if (entry.index != promises_.served + 1)
         report(Rule::allServers1,
                QT_TRANSLATE_NOOP("text", "%1 sends index %2 on applyCh, where its service needs index %3."),
@@ -93,7 +93,7 @@ void StepJudge::lookAtServed(const AppliedEntry& entry) {
 }
 
 /// State Machine Safety needs no log.
-void StepJudge::lookAtAgreement(const AppliedEntry& entry) {
+void StepJudge::checkAgreement(const AppliedEntry& entry) {
     promises_.served = std::max(promises_.served, entry.index);
     if (!entry.command)
         return;
@@ -102,7 +102,7 @@ void StepJudge::lookAtAgreement(const AppliedEntry& entry) {
         if (other && !(**other == *entry.command) && (isOurs(other->get()) || isOurs(entry.command.get())))
             report(
                 Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 applies “%2” at index %3, where %4 has applied “%5”."),
-                {entry.command->text(), number(entry.index), nameOf(id), (*other)->text()}, MistakeCost::promiseBroken);
+                {entry.command->text(), number(entry.index), nameOf(id), (*other)->text()}, FailureCost::promiseBroken);
     }
     promises_.commands.set(entry.index, entry.command);
     // A program need not report indexes.
@@ -120,7 +120,7 @@ void StepJudge::findInLog(const AppliedEntry& entry) {
     while (log_->has(next) && !isIt(next) && (!isOurs(log_->at(next).command()) || next <= step_.covered))
         ++next;
     if (log_->has(next) && isIt(next))
-        lookAtAppliedEntry(promises_.applied = next);
+        checkAppliedEntry(promises_.applied = next);
     else if (entry.index <= promises_.applied && log_->has(entry.index) && isIt(entry.index))
         report(Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 applies entry %2 a second time."),
                {number(entry.index)});
@@ -140,11 +140,11 @@ void StepJudge::followService() {
     }
     if (index <= promises_.applied)
         return;
-    lookAtAppliedEntry(promises_.applied = index);
+    checkAppliedEntry(promises_.applied = index);
 }
 
 /// A commitIndex may have been higher for a moment, so only an entry that no majority holds is proof.
-void StepJudge::lookAtAppliedEntry(Index index) {
+void StepJudge::checkAppliedEntry(Index index) {
     if (2 * holdersOf({index, log_->termAt(index)}) > step_.cluster.hosts().size())
         return;
     if (after_.commitIndex && index > std::max(*after_.commitIndex, step_.cluster.committed().lastIndex()) &&

@@ -7,13 +7,13 @@
 
 namespace raft {
 
-void StepJudge::lookAtSnapshots() {
+void StepJudge::checkSnapshots() {
     if (!log_ || !isInStep())
         return;
     const std::vector<AppliedEntry>& applied = step_.output.applied;
     const Index before = step_.cluster.findHost(step_.server)->knowledge->covered;
     if (!step_.isStart)
-        lookAtCovered(before);
+        checkCovered(before);
     else if (step_.traits.isLab && step_.covered > 0 && (applied.empty() || !applied.front().isSnapshot))
         report(Rule::statePersistent,
                QT_TRANSLATE_NOOP(
@@ -21,11 +21,11 @@ void StepJudge::lookAtSnapshots() {
                {number(step_.covered)});
     for (const SentMessage* each : step_.sent) {
         if (each->sent.isExact && step_.covered > 0 && step_.covered == before)
-            lookAtLastIncluded(each->sent.message);
+            checkLastIncluded(each->sent.message);
     }
 }
 
-void StepJudge::lookAtCovered(Index before) {
+void StepJudge::checkCovered(Index before) {
     const Index covered = step_.covered;
     if (covered < before)
         report(Rule::snapshotKnown,
@@ -59,13 +59,13 @@ void StepJudge::lookAtCovered(Index before) {
         report(Rule::installSnapshotReceiver1,
                QT_TRANSLATE_NOOP("text", "%1 obeys %2 as leader of term %3, although it is in term %4."),
                {nameOf(request->from), number(request->term), number(term())});
-    lookAtTerm(*request);
+    checkTerm(*request);
     if (!step_.sent.empty())
         promises_.acknowledged = last;
 }
 
 /// The last entry of a snapshot still has to stand for the log in all three requests.
-void StepJudge::lookAtLastIncluded(const Message& sent) {
+void StepJudge::checkLastIncluded(const Message& sent) {
     const LogEnd last{step_.covered, log_->termAt(step_.covered)};
     LogEnd named = last;
     if (const auto* install = std::get_if<InstallSnapshot>(&sent.body);

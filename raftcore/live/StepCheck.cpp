@@ -28,31 +28,31 @@ StepJudge::StepJudge(const LiveStep& step, Promises& promises)
 
 std::optional<RuleViolation> StepJudge::judge() && {
     if (step_.isStart)
-        lookAtStart();
+        checkStart();
     else if (after_.currentTerm && *after_.currentTerm < term())
         report(Rule::allServers2, QT_TRANSLATE_NOOP("text", "%1 goes back from term %2 to term %3."),
                {number(term()), number(*after_.currentTerm)});
     countVote();
-    lookAtSnapshots();
-    lookAtDeleted();
+    checkSnapshots();
+    checkDeleted();
     for (const SentMessage* each : step_.sent)
-        lookAtSent(*each);
+        checkSent(*each);
     if (!step_.isStart) {
-        lookAtRole();
-        lookAtCommit();
+        checkRole();
+        checkCommit();
     }
-    lookAtService();
+    checkService();
     if (log_ && !holds(*log_, promises_.acknowledged))
         promises_.acknowledged = {};
     return std::move(violation_);
 }
 
 /// The server is the text's first argument.
-void StepJudge::report(Rule rule, const char* text, std::vector<std::string> more, std::optional<MistakeCost> cost) {
+void StepJudge::report(Rule rule, const char* text, std::vector<std::string> more, std::optional<FailureCost> cost) {
     // A harmless step must not hide a graver one.
-    if ((violation_ && violation_->cost != MistakeCost::harmless) || promises_.broken[static_cast<std::size_t>(rule)])
+    if ((violation_ && violation_->cost != FailureCost::harmless) || promises_.broken[static_cast<std::size_t>(rule)])
         return;
-    promises_.broken[static_cast<std::size_t>(rule)] = cost != MistakeCost::harmless;
+    promises_.broken[static_cast<std::size_t>(rule)] = cost != FailureCost::harmless;
     more.insert(more.begin(), nameOf(step_.server));
     violation_ = RuleViolation{rule, {text, std::move(more)}, cost};
 }
@@ -63,7 +63,7 @@ void StepJudge::reportOldLeader(const Message& request) {
            {nameOf(request.from), number(request.term), number(term())});
 }
 
-void StepJudge::lookAtStart() {
+void StepJudge::checkStart() {
     const Promises& promised = promises_;
     if (after_.currentTerm && !step_.output.isTermInferred && *after_.currentTerm < promised.term)
         report(Rule::statePersistent,
@@ -95,7 +95,7 @@ void StepJudge::countVote() {
         promises_.voters.insert(reply->sent.message.from);
 }
 
-void StepJudge::lookAtSent(const SentMessage& letter) {
+void StepJudge::checkSent(const SentMessage& letter) {
     const Message& message = letter.sent.message;
     if (message.provesTerm())
         promises_.term = std::max(promises_.term, std::min(message.term, after_.currentTerm.value_or(0)));
@@ -108,9 +108,9 @@ void StepJudge::lookAtSent(const SentMessage& letter) {
     const bool isAtOnce = letter.request == step_.arrived && isInStep() &&
                           std::count_if(step_.sent.begin(), step_.sent.end(), isAnswer) == 1;
     if (message.kind() == MessageKind::requestVoteReply && !message.isDenial())
-        lookAtVote(*letter.request, isAtOnce);
+        checkVote(*letter.request, isAtOnce);
     if (const auto* answer = std::get_if<AppendEntriesReply>(&message.body); answer && answer->success && isAtOnce)
-        lookAtAnswer(*letter.request, answer->matchIndex);
+        checkAnswer(*letter.request, answer->matchIndex);
 }
 
 void StepJudge::noteVote(Term voteTerm, ServerId candidate) {
@@ -121,14 +121,14 @@ void StepJudge::noteVote(Term voteTerm, ServerId candidate) {
         report(Rule::requestVoteReceiver2,
                QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3, in which it has voted for %4."),
                {nameOf(candidate), number(voteTerm), nameOf(promises_.vote)},
-               isBeaten ? std::optional(MistakeCost::harmless) : std::nullopt);
+               isBeaten ? std::optional(FailureCost::harmless) : std::nullopt);
     if (voteTerm >= promises_.voteTerm) {
         promises_.voteTerm = voteTerm;
         promises_.vote = candidate;
     }
 }
 
-void StepJudge::lookAtVote(const SentMessage& letter, bool isAtOnce) {
+void StepJudge::checkVote(const SentMessage& letter, bool isAtOnce) {
     const Message& request = letter.sent.message;
     if (request.kind() != MessageKind::requestVote || !letter.sent.isExact)
         return;
@@ -139,7 +139,7 @@ void StepJudge::lookAtVote(const SentMessage& letter, bool isAtOnce) {
     noteVote(request.term, request.from);
     if (!isAtOnce)
         return;
-    lookAtTerm(request);
+    checkTerm(request);
     const Log& own = before_.persistent.log;
     if (log_ && letter.log &&
         std::pair(letter.log->lastTerm(), letter.log->lastIndex()) < std::pair(own.lastTerm(), own.lastIndex()))
@@ -150,20 +150,20 @@ void StepJudge::lookAtVote(const SentMessage& letter, bool isAtOnce) {
                 number(own.lastIndex()), number(own.lastTerm())});
 }
 
-void StepJudge::lookAtTerm(const Message& request) {
+void StepJudge::checkTerm(const Message& request) {
     if (after_.currentTerm && *after_.currentTerm < request.term)
         report(Rule::allServers2,
                QT_TRANSLATE_NOOP("text", "%1 says yes to %2, which is in term %3, and stays in term %4."),
                {nameOf(request.from), number(request.term), number(*after_.currentTerm)});
 }
 
-void StepJudge::lookAtAnswer(const SentMessage& letter, Index matchIndex) {
+void StepJudge::checkAnswer(const SentMessage& letter, Index matchIndex) {
     const Message& request = letter.sent.message;
     if (request.kind() != MessageKind::appendEntries)
         return;
     if (request.term < term())
         return reportOldLeader(request);
-    lookAtTerm(request);
+    checkTerm(request);
     const AppendEntries* append = appendOf(&letter);
     // Some programs answer heartbeats without checking the log, and their leaders infer nothing from that.
     if (!append || !log_ || append->entries.empty())
@@ -197,7 +197,7 @@ void StepJudge::lookAtAnswer(const SentMessage& letter, Index matchIndex) {
         promises_.acknowledged = end;
 }
 
-void StepJudge::lookAtRole() {
+void StepJudge::checkRole() {
     const Term now = after_.currentTerm.value_or(0);
     if (after_.role != Role::leader || (before_.role == Role::leader && now == term()))
         return;
@@ -213,7 +213,7 @@ void StepJudge::lookAtRole() {
 }
 
 /// An entry may be deleted if the leader has a different one there, or none.
-void StepJudge::lookAtDeleted() {
+void StepJudge::checkDeleted() {
     const Log& old = before_.persistent.log;
     const Message* request = step_.arrived ? &step_.arrived->sent.message : nullptr;
     if (!log_ || !request || request->kind() != MessageKind::appendEntries || !isInStep())
@@ -235,7 +235,7 @@ void StepJudge::lookAtDeleted() {
 }
 
 /// Anything that a leader committed earlier is known to be committed; only a leader can commit more.
-void StepJudge::lookAtCommit() {
+void StepJudge::checkCommit() {
     if (!log_ || !isInStep() || after_.commitIndex.value_or(0) <= before_.commitIndex)
         return;
     const Index commit = *after_.commitIndex;
@@ -252,7 +252,7 @@ void StepJudge::lookAtCommit() {
                    QT_TRANSLATE_NOOP("text", "%1 commits its entry %2 of term %3, which its leader %4 does not hold."),
                    {number(last), number(log_->termAt(last)), nameOf(request->sent.message.from)});
     } else if (leads) {
-        lookAtMajority(last);
+        checkMajority(last);
     }
 }
 
@@ -263,7 +263,7 @@ std::size_t StepJudge::holdersOf(const LogEnd& entry) const {
     }));
 }
 
-void StepJudge::lookAtMajority(Index commit) {
+void StepJudge::checkMajority(Index commit) {
     const Term entry = log_->has(commit) ? log_->termAt(commit) : 0;
     const std::vector<Host>& hosts = step_.cluster.hosts();
     const std::size_t holders = holdersOf({commit, entry});

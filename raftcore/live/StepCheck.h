@@ -68,14 +68,14 @@ struct LiveStep {
 };
 
 /// What a mistake costs, the gravest first.
-enum class MistakeCost : std::uint8_t { promiseBroken, promiseAtRisk, progress, harmless };
+enum class FailureCost : std::uint8_t { promiseBroken, promiseAtRisk, progress, harmless };
 
 /// A rule that a step breaks, and how.
 struct RuleViolation {
     Rule rule{};
     Text text{};
     /// Only where the step tells more than its rule.
-    std::optional<MistakeCost> cost{};
+    std::optional<FailureCost> cost{};
 };
 
 /// Judges a step, and notes what the server has promised in it.

@@ -25,35 +25,35 @@ private:
 
     // StepCheck.cpp: Figure 2.
     static const AppendEntries* appendOf(const SentMessage* letter);
-    void report(Rule rule, const char* text, std::vector<std::string> more, std::optional<MistakeCost> cost = {});
+    void report(Rule rule, const char* text, std::vector<std::string> more, std::optional<FailureCost> cost = {});
     void reportOldLeader(const Message& request);
-    void lookAtStart();
+    void checkStart();
     void countVote();
-    void lookAtSent(const SentMessage& letter);
+    void checkSent(const SentMessage& letter);
     void noteVote(Term voteTerm, ServerId candidate);
-    void lookAtVote(const SentMessage& letter, bool isAtOnce);
-    void lookAtTerm(const Message& request);
-    void lookAtAnswer(const SentMessage& letter, Index matchIndex);
-    void lookAtRole();
-    void lookAtDeleted();
-    void lookAtCommit();
+    void checkVote(const SentMessage& letter, bool isAtOnce);
+    void checkTerm(const Message& request);
+    void checkAnswer(const SentMessage& letter, Index matchIndex);
+    void checkRole();
+    void checkDeleted();
+    void checkCommit();
     [[nodiscard]] std::size_t holdersOf(const LogEnd& entry) const;
-    void lookAtMajority(Index commit);
+    void checkMajority(Index commit);
 
     // ServiceCheck.cpp: what it tells its service.
-    void lookAtService();
-    void lookAtGetState();
-    void lookAtStarted(const StartResult& result);
-    void lookAtServed(const AppliedEntry& entry);
-    void lookAtAgreement(const AppliedEntry& entry);
+    void checkService();
+    void checkGetState();
+    void checkStarted(const StartResult& result);
+    void checkServed(const AppliedEntry& entry);
+    void checkAgreement(const AppliedEntry& entry);
     void findInLog(const AppliedEntry& entry);
     void followService();
-    void lookAtAppliedEntry(Index index);
+    void checkAppliedEntry(Index index);
 
     // SnapshotCheck.cpp: Figure 13.
-    void lookAtSnapshots();
-    void lookAtCovered(Index before);
-    void lookAtLastIncluded(const Message& sent);
+    void checkSnapshots();
+    void checkCovered(Index before);
+    void checkLastIncluded(const Message& sent);
 
     const LiveStep& step_;
     Promises& promises_;

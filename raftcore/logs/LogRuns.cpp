@@ -257,7 +257,7 @@ private:
     LogRun runOf(LogLines lines) {
         LogRun run;
         run.title = titleOf(lines);
-        run.leavesOut = book_.leavesOut;
+        run.isFreeText = book_.isFreeText;
         run.countsFromZero = book_.countsFromZero;
         lines = joinMessages(std::move(lines));
         survey(lines, run);

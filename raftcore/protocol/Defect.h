@@ -9,7 +9,7 @@
 namespace raft {
 
 /// A classic mistake: a rule of the paper that a server leaves out. Defects.cpp says what the server does instead,
-/// and raftcore/check/Mistakes.h puts each into words.
+/// and raftcore/check/DefectText.h puts each into words.
 enum class Defect : std::uint8_t {
     ignorePrevLogTerm,       ///< AppendEntries, receiver 2: prevLogTerm is not compared
     forgetVote,              ///< votedFor does not survive a restart

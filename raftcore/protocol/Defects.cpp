@@ -338,10 +338,10 @@ Index Server::wrongReplicatedIndex(Index right, Effects& effects) const {
     // With nothing but voters there is no way to count wrongly.
     if (now.learners.empty() && now.outgoing.empty() && now.isVoter(state_.id))
         return right;
-    std::optional<Defect> mistake;
+    std::optional<Defect> culprit;
     const auto makes = [&](Defect defect) {
         if (defects_.has(defect))
-            mistake = defect;
+            culprit = defect;
         return defects_.has(defect);
     };
     ServerSet counted = now.voters;
@@ -358,7 +358,7 @@ Index Server::wrongReplicatedIndex(Index right, Effects& effects) const {
         careless = std::min(careless, replicatedIndex(Configuration{now.outgoing, {}, {}, false}));
     if (careless <= right || careless <= state_.commitIndex)
         return right;
-    noteDefect(mistake.value_or(Defect{}), effects);
+    noteDefect(culprit.value_or(Defect{}), effects);
     return careless;
 }
 

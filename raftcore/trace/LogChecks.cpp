@@ -38,7 +38,7 @@ std::uint8_t missingFor(Property property, const LogVerdict& verdict) {
     return hasLeader || property == Property::linearizability
                ? std::uint8_t{0}
                : static_cast<std::uint8_t>(partsFor(property, verdict.said) &
-                                           ~(verdict.leavesOut ? verdict.said & ~part::kLog : verdict.said));
+                                           ~(verdict.isFreeText ? verdict.said & ~part::kLog : verdict.said));
 }
 
 /// The names that logs use for parts of a state, as a list.
@@ -62,7 +62,7 @@ static Text adviceToPrint(std::uint8_t parts) {
 }
 
 static std::pair<LogCheck::Extent, Text> extentOf(Property property, const LogVerdict& verdict) {
-    if (property == Property::logMatching && verdict.leavesOut && verdict.serversWithEntries > 1)
+    if (property == Property::logMatching && verdict.isFreeText && verdict.serversWithEntries > 1)
         return {LogCheck::Extent::partly, QT_TRANSLATE_NOOP("text", "only some lines print a log")};
     if (const std::uint8_t missing = missingFor(property, verdict); missing != 0)
         return {LogCheck::Extent::none, adviceToPrint(missing)};
@@ -74,7 +74,7 @@ static std::pair<LogCheck::Extent, Text> extentOf(Property property, const LogVe
         return {LogCheck::Extent::whole, {}};
     const auto isTermless = [](const auto& leader) { return leader.second == kUnknownTerm; };
     // In text, the line of a victory may be one that was not understood.
-    if (verdict.leavesOut && std::all_of(verdict.leaders.begin(), verdict.leaders.end(), isTermless))
+    if (verdict.isFreeText && std::all_of(verdict.leaders.begin(), verdict.leaders.end(), isTermless))
         return {LogCheck::Extent::none, QT_TRANSLATE_NOOP("text", "no leader was found with its term")};
     if (std::any_of(verdict.leaders.begin(), verdict.leaders.end(), isTermless))
         return {LogCheck::Extent::partly, QT_TRANSLATE_NOOP("text", "the term of a leader is unknown")};
@@ -101,7 +101,7 @@ static std::pair<LogCheck::Extent, Text> extentOfVotes(const LogRun& run, const 
     if (!verdict.hasVotes)
         return {LogCheck::Extent::none, QT_TRANSLATE_NOOP("text", "no vote was found with its term")};
     // Elsewhere than in text, a term that a line leaves out has not changed.
-    if (verdict.leavesOut && isObservedIn(run, isVoteWithoutTerm))
+    if (verdict.isFreeText && isObservedIn(run, isVoteWithoutTerm))
         return {LogCheck::Extent::partly, QT_TRANSLATE_NOOP("text", "some votes name no term")};
     return {LogCheck::Extent::whole, {}};
 }

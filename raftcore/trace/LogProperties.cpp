@@ -74,7 +74,7 @@ void LogProperties::look(ServerId id, std::size_t step, Index dropped) {
         return;
     id_ = id;
     step_ = step;
-    if (dropped != 0 && !run_.leavesOut && holds(Property::leaderAppendOnly))
+    if (dropped != 0 && !run_.isFreeText && holds(Property::leaderAppendOnly))
         broke(Property::leaderAppendOnly,
               {dropped <= server.log.size()
                    ? QT_TRANSLATE_NOOP("text", "%1 replaced index %2 of its log while it led term %3")
@@ -85,7 +85,7 @@ void LogProperties::look(ServerId id, std::size_t step, Index dropped) {
             checkMatching(other);
     }
     // Entries with the same index and term always have the same predecessors. All other checks need the current log.
-    if (run_.leavesOut && server.logStep != step)
+    if (run_.isFreeText && server.logStep != step)
         return;
     if (server.led() != 0 && std::exchange(compared_[id].led, server.led()) != server.led())
         checkCompleteness(id, 1);
@@ -137,11 +137,11 @@ void LogProperties::checkCommitted() {
         byLeaders_.add(server.log, {committed, id_, server.led(), step_});
         // Acknowledgements can arrive after the next leader has been elected.
         for (ServerId other = 1; other < servers_.size(); ++other) {
-            if (servers_[other].led() > server.led() && servers_[other].isLogSaid && !run_.leavesOut)
+            if (servers_[other].led() > server.led() && servers_[other].isLogSaid && !run_.isFreeText)
                 checkCompleteness(other, before + 1);
         }
     }
-    const Index last = std::max(run_.leavesOut ? 0 : committed, held(server.lastApplied));
+    const Index last = std::max(run_.isFreeText ? 0 : committed, held(server.lastApplied));
     Index& compared = compared_[id_].committed;
     if (last <= compared || !holds(Property::stateMachineSafety))
         return;

@@ -48,8 +48,8 @@ struct LogRun {
     bool hasChanges = false;
     /// False if the log has no clock, so that times only count lines.
     bool isTimed = false;
-    /// Lines report the end of a log only occasionally, so it may have changed since.
-    bool leavesOut = false;
+    /// Free text reports the end of a log only occasionally, so it may have changed since.
+    bool isFreeText = false;
     /// The first entry of a log has index 0 in the lines; in the trace it has 1.
     bool countsFromZero = false;
     /// For each step: it reports how a log ends, but not that the earlier entries are unchanged.

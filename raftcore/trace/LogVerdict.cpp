@@ -49,7 +49,7 @@ public:
         for (std::size_t i = 0; i < run.trace.steps.size(); ++i) {
             noteCampaign(i);
             const Observation& seen = *observe(i).what;
-            if (seen.action && seen.action->is<action::Stop, action::Restart>() && seen.follows == 0 && !run.leavesOut)
+            if (seen.action && seen.action->is<action::Stop, action::Restart>() && seen.follows == 0 && !run.isFreeText)
                 crashes_.insert({observe(i).server, run.trace.steps[i].time});
             // Only the leader of a majority can commit.
             const bool commits = committed && seen.state.commitIndex > committed;
@@ -71,7 +71,7 @@ public:
             if (missingFor(*each.property, verdict_) == 0)
                 verdict_.wrong.push_back(each);
         }
-        verdict_.leavesOut = run_.leavesOut;
+        verdict_.isFreeText = run_.isFreeText;
         verdict_.hasClients = hasClients_;
         if (timeline)
             hearClients(timeline->history());
@@ -187,12 +187,12 @@ private:
     /// True if the server's log is still the one that it last reported. Most programs print a log occasionally, not on
     /// every change.
     [[nodiscard]] bool isLogSure(const SaidServer& server) const {
-        return server.isLogSaid && (!run_.leavesOut || server.logStep == step_);
+        return server.isLogSaid && (!run_.isFreeText || server.logStep == step_);
     }
 
     /// True if a leader's log holds at least what was last reported, because that was in the term that it leads.
     [[nodiscard]] bool isLogOfTerm(const SaidServer& server) const {
-        return server.isLogSaid && (!run_.leavesOut || server.logTerm == server.term.value_or(0));
+        return server.isLogSaid && (!run_.isFreeText || server.logTerm == server.term.value_or(0));
     }
 
     void look() {
@@ -209,7 +209,7 @@ private:
         const LogEnd end = server.end();
         const Index lost = seen.log ? follow(*seen.log, server) : 0;
         if (seen.action)
-            return lookAtAction(seen, server);
+            return noteAction(seen, server);
         // In the moment of a crash, the order of lines is unknown, except for the one that reports the start.
         const bool isBack = std::exchange(server.isBack, false);
         isStartLine_ = isBack && server.isStartSaid && run_.places[*server.backStep] == run_.places[step_];
@@ -226,28 +226,28 @@ private:
             server.log = std::move(log);
             return;
         }
-        if (!lookAtTerm(seen.state, server, isBack))
+        if (!checkTerm(seen.state, server, isBack))
             return;
         // A log inferred from messages can be shorter than the real one.
         const bool isLogSaid = seen.log && (seen.follows & part::kLog) == 0;
         if (isLogSaid)
-            lookAtLog(server, lost);
-        lookAtVote(seen.state, server, isBack, end == server.end());
+            checkLog(server, lost);
+        checkVote(seen.state, server, isBack, end == server.end());
         const bool ledBefore = server.role == Role::leader && !isNewTerm_;
-        lookAtRole(seen.state, server, isBack);
+        checkRole(seen.state, server, isBack);
         if (server.role == Role::candidate && (server.roleStep == step_ || !server.term) && isMajorityLed())
             besideLeader_.insert(step_);
         const bool leadsOn = ledBefore && server.role == Role::leader;
         if ((seen.follows & part::kCommitIndex) == 0)
-            lookAtCommit(seen.state, server, leadsOn, isLogSaid && lost != 0 && !run_.leavesOut);
+            checkCommit(seen.state, server, leadsOn, isLogSaid && lost != 0 && !run_.isFreeText);
         else
             verdict_.committed = std::max(verdict_.committed.value_or(0), seen.state.commitIndex.value_or(0));
-        lookAtCut(server);
+        checkCut(server);
         properties_.look(id_, step_, leadsOn ? lost : 0);
     }
 
     /// The index of a conflict can count from 0 where the commitIndex counts from 1.
-    void lookAtCut(const SaidServer& server) {
+    void checkCut(const SaidServer& server) {
         const auto cut = run_.cuts.find(step_);
         if (cut != run_.cuts.end() && server.commitIndex > cut->second + 1)
             broke(Property::stateMachineSafety,
@@ -257,7 +257,7 @@ private:
                   server.commitStep);
     }
 
-    void lookAtAction(const Observation& seen, SaidServer& server) const {
+    void noteAction(const Observation& seen, SaidServer& server) const {
         if (seen.action->is<action::Stop>())
             server.hasLed = server.role == Role::leader;
         if (seen.action->is<action::Stop, action::Restart>()) {
@@ -275,7 +275,7 @@ private:
     }
 
     /// False if the line came late, and says nothing about the current state.
-    bool lookAtTerm(const KnownState& said, SaidServer& server, bool isBack) {
+    bool checkTerm(const KnownState& said, SaidServer& server, bool isBack) {
         isNewTerm_ = false;
         const auto doubt = run_.doubts.find(step_);
         if (doubt != run_.doubts.end() && doubt->second.step == Doubt::Step::olderTerm) {
@@ -307,12 +307,12 @@ private:
         server.term = term;
         server.termStep = step_;
         // In text logs, inferred terms were already vetted.
-        server.isTermSaid = run_.leavesOut || (observe(step_).what->follows & part::kCurrentTerm) == 0;
+        server.isTermSaid = run_.isFreeText || (observe(step_).what->follows & part::kCurrentTerm) == 0;
         verdict_.term = std::max(verdict_.term, term);
         return true;
     }
 
-    /// Applies every ending, since the next one builds on it; only `lookAtLog` marks it as reported. Returns the first
+    /// Applies every ending, since the next one builds on it; only `checkLog` marks it as reported. Returns the first
     /// entry that the server had reported and no longer holds; 0 for none.
     Index follow(const LogEnding& ending, SaidServer& server) {
         const Index size = server.log.size();
@@ -322,17 +322,17 @@ private:
         return std::exchange(server.isLogSaid, false) ? change.lost : 0;
     }
 
-    void lookAtLog(SaidServer& server, Index lost) {
+    void checkLog(SaidServer& server, Index lost) {
         // A leader can send entries before its disk has them, and a follower can die before it reports new ones.
-        if (isStartLine_ && lost > server.log.size() && !server.hasLed && !run_.leavesOut && isLastOfMoment())
+        if (isStartLine_ && lost > server.log.size() && !server.hasLed && !run_.isFreeText && isLastOfMoment())
             wrong(Rule::statePersistent,
                   {QT_TRANSLATE_NOOP("text", "%1 comes back without entry %2: its log had it at line %3."),
                    {names_[id_], number(lost), lineOf(server.logStep)}},
                   server.logStep);
         server.isLogSaid = true;
         server.listsEntries = server.listsEntries ||
-                              (run_.leavesOut ? !isEndAlone(step_) && server.log.size() > 0
-                                              : !isEndAlone(step_) || observe(step_).what->log->entries.size() > 1);
+                              (run_.isFreeText ? !isEndAlone(step_) && server.log.size() > 0
+                                               : !isEndAlone(step_) || observe(step_).what->log->entries.size() > 1);
         server.logStep = step_;
         server.logTerm = server.term.value_or(0);
         compareWithLeader(server);
@@ -362,7 +362,7 @@ private:
                   servers_[leader].logStep);
     }
 
-    void lookAtVote(const KnownState& said, SaidServer& server, bool isBack, bool isSameLog) {
+    void checkVote(const KnownState& said, SaidServer& server, bool isBack, bool isSameLog) {
         // Lines of one moment can report the term before the log.
         const bool isBegun = server.campaign && !isSameMoment(server.campaignStep);
         if (!isBegun && isLogOfTerm(server)) {
@@ -424,7 +424,7 @@ private:
                 other.campaign && other.term == voter.term ? std::optional(other.campaignStep) : std::nullopt);
     }
 
-    void lookAtRole(const KnownState& said, SaidServer& server, bool isBack) {
+    void checkRole(const KnownState& said, SaidServer& server, bool isBack) {
         if (isNewTerm_ && !said.role && server.role == Role::leader)
             server.role.reset();
         if (!said.role)
@@ -461,7 +461,7 @@ private:
 
     void countVotes(Term term) {
         // The number of votes needed is unknown while servers come and go, or if some may not print.
-        if (run_.hasChanges || run_.leavesOut)
+        if (run_.hasChanges || run_.isFreeText)
             return;
         std::size_t others = 0;
         for (const SaidServer& server : servers_) {
@@ -474,7 +474,7 @@ private:
                                       {names_[id_], number(term), number(others), number(all)}});
     }
 
-    void lookAtCommit(const KnownState& said, SaidServer& server, bool leadsOn, bool isCut) {
+    void checkCommit(const KnownState& said, SaidServer& server, bool leadsOn, bool isCut) {
         if (said.commitIndex) {
             const Index commit = *said.commitIndex;
             if (server.commitIndex && commit < *server.commitIndex) {

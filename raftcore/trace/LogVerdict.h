@@ -72,8 +72,8 @@ struct LogVerdict {
     std::vector<TestVerdict> tests{};
     /// The parts of the servers' states that some line reports, rather than implies: bits of `part`.
     std::uint8_t said = 0;
-    /// Lines report the end of a log only occasionally, so what happened in between is unchecked.
-    bool leavesOut = false;
+    /// Free text reports the end of a log only occasionally, so what happened in between is unchecked.
+    bool isFreeText = false;
     /// Of how many servers anything is known, and how many of them list their entries.
     std::size_t serversWithState = 0;
     std::size_t serversWithEntries = 0;

@@ -53,12 +53,16 @@ private:
         return reinterpret_cast<typename Shared<T>::Cell*>(bits_ & ~kSecond);
     }
     void retain() const {
-        if (bits_ != 0)
-            isSecond() ? Shared<B>::retain(cellOf<B>()) : Shared<A>::retain(cellOf<A>());
+        if (isSecond())
+            Shared<B>::retain(cellOf<B>());
+        else if (bits_ != 0)
+            Shared<A>::retain(cellOf<A>());
     }
     void release() const {
-        if (bits_ != 0)
-            isSecond() ? Shared<B>::letGo(cellOf<B>()) : Shared<A>::letGo(cellOf<A>());
+        if (isSecond())
+            Shared<B>::letGo(cellOf<B>());
+        else if (bits_ != 0)
+            Shared<A>::letGo(cellOf<A>());
     }
 
     std::uintptr_t bits_ = 0;

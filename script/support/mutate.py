@@ -21,7 +21,8 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 COPY = ROOT / "build/mutation/source"
 BUILD = ROOT / "build/mutation/build"
 COPIED = ("CMakeLists.txt", "cmake/", "raftcore/", "resources/", "tests/", "widgets/")
-COMPARING = ["Determinism.TheGoldenRun*", "*Recordings*", "*ReleasedRuns*", "EventRules.EveryRule*", "*Mistake*", "*Repair*"]
+COMPARING = ["Determinism.TheGoldenRun*", "*Recordings*", "*ReleasedRuns*", "EventRules.EveryRule*", "*Mistake*",
+             "*DefectText*", "*Repair*"]
 RANDOM = ["*PropertyRun*", "*DefectRuns*", "*BrokenRuns*", "*PropertySchedule*", "Road.*", "TraceFile.FindsNothing*"]
 # A server that waits for ever makes its test run for ever, or fill the memory.
 PATIENCE_SECONDS = 150

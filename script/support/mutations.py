@@ -12,7 +12,7 @@ import sys
 
 TABLE = "tests/tools/mutations/rules.txt"
 CATALOGUE = "raftcore/protocol/Rule.cpp"
-MISTAKES = "raftcore/check/Mistakes.cpp"
+MISTAKES = "raftcore/check/DefectText.cpp"
 SERVER = "raftcore/protocol/Server.cpp"
 RULE_ID = re.compile(r'^    \{"([\w.-]+)", QT_TRANSLATE_NOOP\("text"', re.MULTILINE)
 MISTAKE_ID = re.compile(r'^    \{"(\w+)", "[\w-]+", Rule::', re.MULTILINE)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/explore/DisasterSearch.h"
 
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/explore/search/Disasters.h"
 #include "raftcore/simulation/actions/Actions.h"
 #include "widgets/jobs/ThreadTeam.h"
@@ -16,7 +16,7 @@ namespace raftarium {
 
 namespace explore = raft::explore;
 
-bool DisasterQuestion::canBreak() const { return !defect || raft::mistakeOf(*defect).breaks; }
+bool DisasterQuestion::canBreak() const { return !defect || raft::defectText(*defect).breaks; }
 
 raft::ClusterConfiguration clusterFor(raft::Defect defect, std::size_t servers) {
     raft::ClusterConfiguration cluster = explore::setupFor(raft::Defects(defect)).cluster;
@@ -189,7 +189,7 @@ void DisasterSearch::stop() {
 }
 
 QString DisasterSearch::title() const {
-    return question_.defect ? translatedTemplate(raft::mistakeOf(*question_.defect).mistake) : tr("Raft as it is");
+    return question_.defect ? translatedTemplate(raft::defectText(*question_.defect).title) : tr("Raft as it is");
 }
 
 QString DisasterSearch::verdict() const {

@@ -119,7 +119,7 @@ void DisasterView::search(raft::Defect defect) {
 }
 
 void DisasterView::searchAgain() {
-    const raft::Defect defect = *pairs_[pair_].mistake->question().defect;
+    const raft::Defect defect = *pairs_[pair_].defective->question().defect;
     const raft::Timeline& timeline = session_.timeline();
     if (form_->beginsNow())
         ask({defect, explore::checkedStartOf(timeline), timeline.moment(), timeline.version(), form_->limits()});
@@ -129,7 +129,7 @@ void DisasterView::searchAgain() {
 
 /// The options of the present cluster may need limits that a new one does not.
 void DisasterView::proposeLimits() {
-    DisasterQuestion question = pairs_[pair_].mistake->question();
+    DisasterQuestion question = pairs_[pair_].defective->question();
     const explore::Setup setup = explore::setupFor(raft::Defects(*question.defect));
     question.limits = setup.limits;
     question.start = {form_->beginsNow() ? session_.cluster() : raft::Cluster(setup.cluster)};
@@ -143,23 +143,23 @@ void DisasterView::proposeLimits() {
 void DisasterView::ask(DisasterQuestion question) {
     stopAll();
     selected_ = nullptr;
-    std::erase_if(pairs_, [&](const Pair& pair) { return pair.mistake->question().defect == question.defect; });
+    std::erase_if(pairs_, [&](const Pair& pair) { return pair.defective->question().defect == question.defect; });
     if (pairs_.size() == kRecentDisasters)
         pairs_.pop_back();
     DisasterQuestion whole = withEveryRule(question);
     whole.seconds = kFirstLookSeconds;
     const Pair& pair = pairs_.emplace_front(Pair{std::make_unique<DisasterSearch>(std::move(question)),
                                                  std::make_unique<DisasterSearch>(std::move(whole))});
-    DisasterSearch& search = *pair.mistake;
+    DisasterSearch& search = *pair.defective;
     pair_ = 0;
     // Before the cards are filled, so that both happen at once.
     search.start();
-    for (const DisasterSearch* each : {pair.mistake.get(), pair.raft.get()})
+    for (const DisasterSearch* each : {pair.defective.get(), pair.raft.get()})
         connect(each, &DisasterSearch::changed, this, &DisasterView::refresh);
     connect(&search, &DisasterSearch::changed, this, [this, &search] {
         const Pair& latest = pairs_.front();
-        const auto isBusy = [](const Pair& each) { return each.mistake->isRunning() || each.raft->isRunning(); };
-        if (latest.mistake.get() == &search && search.question().canBreak() &&
+        const auto isBusy = [](const Pair& each) { return each.defective->isRunning() || each.raft->isRunning(); };
+        if (latest.defective.get() == &search && search.question().canBreak() &&
             search.finding().ending == explore::Ending::found && !latest.raft->hasBegun() &&
             std::none_of(pairs_.begin(), pairs_.end(), isBusy))
             firstLook_.start();
@@ -170,7 +170,7 @@ void DisasterView::ask(DisasterQuestion question) {
 void DisasterView::stopAll() {
     firstLook_.stop();
     for (const Pair& pair : pairs_) {
-        pair.mistake->stop();
+        pair.defective->stop();
         pair.raft->stop();
     }
 }
@@ -179,7 +179,7 @@ void DisasterView::select(DisasterSearch& search) {
     if (selected_ == &search)
         return;
     const auto owner = std::find_if(pairs_.begin(), pairs_.end(), [&search](const Pair& pair) {
-        return pair.mistake.get() == &search || pair.raft.get() == &search;
+        return pair.defective.get() == &search || pair.raft.get() == &search;
     });
     pair_ = static_cast<std::size_t>(owner - pairs_.begin());
     selected_ = &search;
@@ -192,8 +192,8 @@ void DisasterView::select(DisasterSearch& search) {
 
 DisasterSearch* DisasterView::searchOf(std::size_t card) const {
     if (card < kRecentDisasters)
-        return card < pairs_.size() ? pairs_[card].mistake.get() : nullptr;
-    return !pairs_.empty() && pairs_[pair_].mistake->question().canBreak() ? pairs_[pair_].raft.get() : nullptr;
+        return card < pairs_.size() ? pairs_[card].defective.get() : nullptr;
+    return !pairs_.empty() && pairs_[pair_].defective->question().canBreak() ? pairs_[pair_].raft.get() : nullptr;
 }
 
 void DisasterView::follow(std::size_t card, DisasterCard::Order order) {

@@ -46,7 +46,7 @@ protected:
 private:
     /// The search with a mistake, and the same with every rule.
     struct Pair {
-        std::unique_ptr<DisasterSearch> mistake;
+        std::unique_ptr<DisasterSearch> defective;
         std::unique_ptr<DisasterSearch> raft;
     };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/Repair.h"
 #include "raftcore/history/scenario/Recording.h"
@@ -131,8 +131,8 @@ void DisasterView::save() {
 }
 
 void DisasterView::showCost() {
-    const raft::Mistake& mistake = raft::mistakeOf(*selected_->question().defect);
-    if (const auto scenario = shippedScenario(QString::fromLatin1(mistake.scenario)))
+    const raft::DefectText& about = raft::defectText(*selected_->question().defect);
+    if (const auto scenario = shippedScenario(QString::fromLatin1(about.scenario)))
         emit runWanted(*scenario, 0);
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/jobs/TestResults.h"
 
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "widgets/jobs/Junit.h"
 
 #include <QJsonArray>
@@ -74,9 +74,9 @@ static const raft::Trial* gravestOf(const Finding& finding) {
                              [](const auto* a, const auto* b) { return a->failure->cost < b->failure->cost; });
 }
 
-raft::MistakeCost costOf(const Finding& finding) { return gravestOf(finding)->failure->cost; }
+raft::FailureCost costOf(const Finding& finding) { return gravestOf(finding)->failure->cost; }
 
-raft::Text headingOf(raft::MistakeCost cost) {
+raft::Text headingOf(raft::FailureCost cost) {
     constexpr std::array kHeadings{
         QT_TRANSLATE_NOOP("text", "A promise was broken"), QT_TRANSLATE_NOOP("text", "A promise can break"),
         QT_TRANSLATE_NOOP("text", "Progress can stop"), QT_TRANSLATE_NOOP("text", "A harmless departure")};
@@ -88,7 +88,7 @@ raft::Text consequenceOf(const Finding& finding) {
     const raft::Failure& failure = *gravest->failure;
     raft::Text text{gravest == finding.front() ? "%2" : QT_TRANSLATE_NOOP("text", "In the situation %1: %2"),
                     {gravest->name, failure.consequence}};
-    if (failure.cost == raft::MistakeCost::promiseAtRisk)
+    if (failure.cost == raft::FailureCost::promiseAtRisk)
         text.next.emplace_back(QT_TRANSLATE_NOOP("text", "These runs ended before a promise broke."));
     const bool counts = failure.rule == raft::Rule::candidates2 || failure.rule == raft::Rule::leaders4;
     if (counts &&
@@ -112,8 +112,8 @@ static auto rankOf(const raft::Trial* trial) {
     const raft::Failure& failure = *trial->failure;
     bool isAboutIt = false;
     for (const raft::Defect defect : failure.rule ? raft::defectsAbout(*failure.rule) : std::vector<raft::Defect>())
-        isAboutIt = isAboutIt || trial->name == raft::mistakeOf(defect).scenario;
-    return std::tuple(failure.cost == raft::MistakeCost::harmless, failure.isStall, !failure.rule && failure.property,
+        isAboutIt = isAboutIt || trial->name == raft::defectText(defect).scenario;
+    return std::tuple(failure.cost == raft::FailureCost::harmless, failure.isStall, !failure.rule && failure.property,
                       serversIn(trial), !failure.property, !isAboutIt, failure.event);
 }
 

@@ -16,9 +16,9 @@ namespace raftarium {
 using Finding = std::vector<const raft::Trial*>;
 
 /// The cost of its gravest failure.
-raft::MistakeCost costOf(const Finding& finding);
+raft::FailureCost costOf(const Finding& finding);
 /// "A promise can break".
-raft::Text headingOf(raft::MistakeCost cost);
+raft::Text headingOf(raft::FailureCost cost);
 /// What has followed from it, or can follow.
 raft::Text consequenceOf(const Finding& finding);
 

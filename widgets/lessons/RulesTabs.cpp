@@ -12,16 +12,16 @@
 
 namespace raftarium {
 
-RulesTabs::RulesTabs(RulesPanel* rules, BreakPanel* mistakes, SafetyPanel* promises)
+RulesTabs::RulesTabs(RulesPanel* rules, BreakPanel* breakPanel, SafetyPanel* promises)
     : rules_(rules)
-    , mistakes_(mistakes)
+    , breakPanel_(breakPanel)
     , promises_(promises)
     , pages_{rules, new QWidget, promises}
     , titles_{tr("Figure 2"), tr("Break it"), tr("Safety")}
     , tabs_(named("ruleTabs", new QTabBar))
     , search_(named("ruleSearch", new QLineEdit)) {
     // The shortest disaster takes the place of the mistakes on their page.
-    makeColumn(pages_[breakIt], {}, 0)->addWidget(mistakes);
+    makeColumn(pages_[breakIt], {}, 0)->addWidget(breakPanel);
     for (const QString& title : titles_)
         tabs_->addTab(title);
     tabs_->setAccessibleName(tr("Rules"));
@@ -61,9 +61,9 @@ void RulesTabs::showPage() {
     QWidget* wanted = pages_[tabs_->currentIndex()];
     for (QWidget* each : pages_)
         each->setVisible(each == wanted);
-    setWindowTitle((tabs_->currentIndex() == breakIt ? mistakes_ : wanted)->windowTitle());
+    setWindowTitle((tabs_->currentIndex() == breakIt ? breakPanel_ : wanted)->windowTitle());
     if (!hasFocus())
-        setFocusProxy(tabs_->currentIndex() == breakIt ? &mistakes_->page() : wanted);
+        setFocusProxy(tabs_->currentIndex() == breakIt ? &breakPanel_->page() : wanted);
 }
 
 /// Each tab says how much was found on it; an empty page gives way to one that has something.
@@ -71,7 +71,7 @@ void RulesTabs::search(const QString& wanted) {
     scene::TextFilter filter;
     if (!wanted.trimmed().isEmpty())
         filter = [wanted](const std::string& text) { return raft::containsWords(text, wanted.toStdString()); };
-    const std::array found{rules_->search(filter), mistakes_->search(filter), promises_->search(filter)};
+    const std::array found{rules_->search(filter), breakPanel_->search(filter), promises_->search(filter)};
     for (int i = 0; i < tabs_->count(); ++i) {
         tabs_->setTabText(i, filter ? QStringLiteral("%1 (%2)").arg(titles_[i]).arg(found[i]) : titles_[i]);
         if (filter && found[tabs_->currentIndex()] == 0 && found[i] > 0)

@@ -22,7 +22,7 @@ class RulesTabs : public QWidget {
 public:
     enum Page { figure2, breakIt, safety };
 
-    RulesTabs(RulesPanel* rules, BreakPanel* mistakes, SafetyPanel* promises);
+    RulesTabs(RulesPanel* rules, BreakPanel* breakPanel, SafetyPanel* promises);
 
     /// Shows a page whole, without a search.
     void open(Page page);
@@ -38,7 +38,7 @@ private:
     void search(const QString& wanted);
 
     RulesPanel* rules_;
-    BreakPanel* mistakes_;
+    BreakPanel* breakPanel_;
     SafetyPanel* promises_;
     std::array<QWidget*, 3> pages_;
     QStringList titles_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/live/FailureView.h"
 
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/paint/PicturePainter.h"
@@ -16,9 +16,9 @@
 
 namespace raftarium {
 
-static bool isAboutMistake(const raft::Trial& trial) {
+static bool isAboutDefect(const raft::Trial& trial) {
     for (std::size_t i = 0; i < raft::kDefects; ++i) {
-        if (const std::string name = raft::mistakeAt(i).scenario;
+        if (const std::string name = raft::defectTextAt(i).scenario;
             trial.name == name || trial.name == name + "-with-snapshots")
             return true;
     }
@@ -29,7 +29,7 @@ QString titleOf(const raft::Trial& trial) {
     QString title = QString::fromStdString(trial.title);
     // The prefix "Rule off: …" applies only to the built-in servers.
     const QString colon = title.contains(u'：') ? QStringLiteral("：") : QStringLiteral(": ");
-    if (const QString rest = title.section(colon, 1); isAboutMistake(trial) && !rest.isEmpty())
+    if (const QString rest = title.section(colon, 1); isAboutDefect(trial) && !rest.isEmpty())
         title = FailureView::tr("The situation of “%1”").arg(rest.front().toUpper() + rest.mid(1));
     return title;
 }

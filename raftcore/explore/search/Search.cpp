@@ -54,7 +54,7 @@ public:
         if (ending_ != Ending::none)
             return false;
         if (!std::exchange(hasBegun_, true))
-            lookAtStart();
+            checkStart();
         else if (shrinker_)
             shorten();
         else if (nextScript_ < scripts_)
@@ -93,7 +93,7 @@ private:
         end(Ending::unconfirmed);
     }
 
-    void lookAtStart() {
+    void checkStart() {
         if (comesByWaiting(world_.goal)) {
             WitnessReplay waiting(start_, world_.goal);
             return waiting.wait() ? endWithShortest(waiting.finish()) : end(Ending::exhausted);

@@ -48,21 +48,21 @@ static const char* riskOf(Rule rule) {
 }
 
 Consequence consequenceOf(const RuleViolation& violation) {
-    if (violation.cost == MistakeCost::harmless)
+    if (violation.cost == FailureCost::harmless)
         return {
-            MistakeCost::harmless,
+            FailureCost::harmless,
             QT_TRANSLATE_NOOP(
                 "text", "The first vote was its own, in an election that it had lost, so only one of the two counts.")};
-    if (violation.cost == MistakeCost::promiseBroken)
-        return {MistakeCost::promiseBroken, QT_TRANSLATE_NOOP("text", "Different commands were applied at one index.")};
+    if (violation.cost == FailureCost::promiseBroken)
+        return {FailureCost::promiseBroken, QT_TRANSLATE_NOOP("text", "Different commands were applied at one index.")};
     if (violation.rule == Rule::electionTimer)
-        return {MistakeCost::progress,
+        return {FailureCost::progress,
                 QT_TRANSLATE_NOOP("text", "Elections come when none is needed, or fail to come when one is.")};
-    return {MistakeCost::promiseAtRisk, riskOf(violation.rule)};
+    return {FailureCost::promiseAtRisk, riskOf(violation.rule)};
 }
 
 Consequence consequenceOfEnd(const Text& trouble) {
-    return {MistakeCost::progress,
+    return {FailureCost::progress,
             trouble.source == kBusyLoop
                 ? QT_TRANSLATE_NOOP("text", "The loop takes a whole processor, and blocks the server if it holds the "
                                             "lock. A virtual clock cannot go on beside it.")

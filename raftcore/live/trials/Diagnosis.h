@@ -8,7 +8,7 @@
 namespace raft {
 
 struct Consequence {
-    MistakeCost cost{};
+    FailureCost cost{};
     /// A template without arguments.
     const char* text = "";
 };

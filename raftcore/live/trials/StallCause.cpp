@@ -35,7 +35,7 @@ void TrialRunner::stall(const ServerSet& group, const std::optional<Command>& co
                            kNoEvent,
                            true,
                            "stall",
-                           MistakeCost::progress,
+                           FailureCost::progress,
                            setting_.say(QT_TRANSLATE_NOOP("text", "It did in this run, although a majority worked.")),
                            why.suspect};
 }

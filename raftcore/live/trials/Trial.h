@@ -47,7 +47,7 @@ struct Failure {
     bool isStall = false;
     /// The same for all failures that look like one bug.
     std::string cause{};
-    MistakeCost cost = MistakeCost::progress;
+    FailureCost cost = FailureCost::progress;
     /// What has followed, or can follow.
     std::string consequence{};
     /// The server to look at, if that is not the one of the event.

@@ -84,7 +84,7 @@ bool TrialRunner::act(const Action& action) {
 void TrialRunner::noteWrongStep(const PlacedAction& placed) {
     const Observation& seen = *liveObservation(placed.action);
     const Shared<RuleViolation>& violation = live_->noteOf(seen).violation;
-    if ((failure_ && failure_->cost != MistakeCost::harmless) || (!judges_ && violation))
+    if ((failure_ && failure_->cost != FailureCost::harmless) || (!judges_ && violation))
         return;
     const Text& trouble = live_->lastOutput(now(), placed.action.as<action::Observe>()->server).trouble;
     const Consequence follows = violation ? consequenceOf(*violation) : consequenceOfEnd(trouble);
@@ -118,7 +118,7 @@ void TrialRunner::look() {
         failure_ = Failure{{}, {}, text, violation.event, kNoEvent, false, propertyText(violation.property).id};
     failure_->property = violation.property;
     failure_->broken = violation.event;
-    failure_->cost = MistakeCost::promiseBroken;
+    failure_->cost = FailureCost::promiseBroken;
     failure_->consequence =
         Text(QT_TRANSLATE_NOOP("text", "%1 did not hold."), {asWords(propertyText(violation.property).title)})
             .in(setting_.say);

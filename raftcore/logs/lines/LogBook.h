@@ -27,8 +27,8 @@ struct LogBook {
     bool keepsIds = false;
     /// True if the first entry of a log has index 0.
     bool countsFromZero = false;
-    /// Lines report the end of a log only occasionally.
-    bool leavesOut = false;
+    /// Free text reports the end of a log only occasionally.
+    bool isFreeText = false;
     /// The lines have clues. With `areFilesRuns`, each file holds a separate run instead of one server.
     bool isText = false;
     bool areFilesRuns = false;

@@ -229,13 +229,13 @@ private:
             doubt && !doubt->excuse &&
             (hasNamesakes_ || isStaleTerm(line.state.currentTerm.value_or(0)) || isStaleTerm(doubt->term)))
             doubt->excuse = Excuse::sameName;
-        lookAtLife(line, server);
+        filterLife(line, server);
         if (line.state.role == Role::leader && line.kind != LineKind::start)
-            lookAtLeader(line, server);
+            filterLeader(line, server);
         if (line.state.currentTerm)
-            lookAtTerm(line, server);
+            filterTerm(line, server);
         if (line.votedFor)
-            lookAtVote(line, server);
+            filterVote(line, server);
         if (line.state.commitIndex && !line.clue->isExact) {
             // Add 1 so that the index before the first sorts lowest.
             const Index next = *line.state.commitIndex + 1;
@@ -262,7 +262,7 @@ private:
     }
 
     /// A killed server keeps printing for a moment.
-    void lookAtLife(LogLine& line, Server& server) const {
+    void filterLife(LogLine& line, Server& server) const {
         // A vote can be printed before it is on disk, and then doesn't count if its server crashes.
         if (line.kind == LineKind::start || line.clue->isStartVague) {
             for (const auto& [term, vote] : server.votes)
@@ -283,7 +283,7 @@ private:
     }
 
     /// Within a life, terms are in order by now.
-    void lookAtTerm(LogLine& line, Server& server) {
+    void filterTerm(LogLine& line, Server& server) {
         const LogLine* earlier = std::exchange(server.termLine, &line);
         const Term term = earlier ? earlier->state.currentTerm.value_or(0) : 0;
         if (line.state.role == Role::leader || (line.votedFor > "" && line.clue->isMapped))
@@ -350,7 +350,7 @@ private:
         return line.clue->claim == Claim::heard || line.clue->sendsEntries ? Excuse::hearsay : Excuse::lateLine;
     }
 
-    void lookAtLeader(LogLine& line, Server& server) {
+    void filterLeader(LogLine& line, Server& server) {
         const Claim claim = line.clue->claim;
         const std::optional<Term> term = line.state.currentTerm;
         const auto [first, last] = term ? leaders_.equal_range(*term) : std::pair(leaders_.end(), leaders_.end());
@@ -431,7 +431,7 @@ private:
                (leader == leaders_.end() || leader->second->server != name);
     }
 
-    void lookAtVote(LogLine& line, Server& server) {
+    void filterVote(LogLine& line, Server& server) {
         const std::optional<Term> term = line.state.currentTerm;
         const bool isHeld = line.clue->isVoteHeld;
         const auto earlier = term ? server.votes.find(*term) : server.votes.end();

@@ -288,14 +288,14 @@ private:
         if (line.kind == LineKind::start || claims(line, Role::follower, Claim::becomes))
             endCampaign(server);
         else if (line.state.role == Role::candidate)
-            lookAtCampaign(line, server);
+            inferTermOfCampaign(line, server);
         else if (line.state.role == Role::leader)
-            lookAtLeader(line, server);
+            inferTermOfLeader(line, server);
         else if (line.state.currentTerm > server.term && !line.state.role && !givesVote(line) &&
                  !server.termless.empty() && (server.isCampaigning || server.leads))
             learnFromBareTerm(line, server);
         if (givesVote(line))
-            lookAtVote(line, server);
+            inferTermOfVote(line, server);
         if (line.state.currentTerm > server.campaign && line.state.role != Role::candidate)
             server.campaign.reset();
         server.term = std::max(server.term, line.state.currentTerm.value_or(0));
@@ -338,7 +338,7 @@ private:
             server.termless.push_back(&line);
     }
 
-    void lookAtCampaign(LogLine& line, Server& server) {
+    void inferTermOfCampaign(LogLine& line, Server& server) {
         const std::optional<Term> term = line.state.currentTerm;
         const bool isAnnounced = line.clue->claim == Claim::becomes;
         const bool isNext = term && server.campaign && term > server.campaign;
@@ -363,7 +363,7 @@ private:
         server.campaign = std::max(server.campaign, term);
     }
 
-    void lookAtLeader(LogLine& line, Server& server) {
+    void inferTermOfLeader(LogLine& line, Server& server) {
         const bool isAnnounced = line.clue->claim == Claim::becomes;
         if (line.state.currentTerm) {
             if (!server.termless.empty() && (isAnnounced || server.leads || server.isCampaigning))
@@ -400,7 +400,7 @@ private:
     }
 
     /// A voter adopts the term of the request.
-    void lookAtVote(LogLine& line, Server& voter) {
+    void inferTermOfVote(LogLine& line, Server& voter) {
         Server& candidate = servers_[*line.votedFor];
         const auto request = voter.asked.extract(*line.votedFor);
         if (request && request.mapped() >= std::max(voter.term, line.state.currentTerm.value_or(0))) {

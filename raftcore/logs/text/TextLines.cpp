@@ -86,7 +86,7 @@ public:
             book.isRunOver = true;
             last_.clear();
         }
-        book.leavesOut = true;
+        book.isFreeText = true;
         const bool isMapped = mapped_.find(book);
         if (!isMapped && others_)
             return others_->read(book);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "tests/support/window/Program.h"
 
 #include <QDir>
@@ -56,12 +56,12 @@ QByteArray breaks(const QString& scenario) {
     // The logs of broken Rafts, and a change of servers without a joint configuration.
     if (scenario.startsWith(QLatin1String("a-log-")) || scenario == QLatin1String("figure-10.raft"))
         return "Election Safety";
-    for (std::size_t i = 0; i < raft::kMistakes; ++i) {
-        const raft::Mistake& mistake = raft::mistakeAt(i);
+    for (std::size_t i = 0; i < raft::kDefectTexts; ++i) {
+        const raft::DefectText& about = raft::defectTextAt(i);
         // A command that is executed twice gives answers that can be explained.
         const bool isSilent = scenario == QLatin1String("executed-twice.raft");
-        if (mistake.breaks && !isSilent && scenario == QLatin1String(mistake.scenario) + QLatin1String(".raft"))
-            return raft::propertyText(*mistake.breaks).title;
+        if (about.breaks && !isSilent && scenario == QLatin1String(about.scenario) + QLatin1String(".raft"))
+            return raft::propertyText(*about.breaks).title;
     }
     return {};
 }

@@ -202,7 +202,7 @@ TEST_F(CalmWindow, BreakItOpensInTheMainAreaAtItsChosenMistake) {
     EXPECT_EQ(window().panels().big(), window().panels().panel("rulesPanel"));
     const auto* list = find<PageView>("mistakePage");
     const auto* chosen = list->picture().hitShape(
-        {scene::Subject::mistake, 0, 0, static_cast<std::uint64_t>(raft::Defect::clearVoteInTerm)});
+        {scene::Subject::defect, 0, 0, static_cast<std::uint64_t>(raft::Defect::clearVoteInTerm)});
     EXPECT_TRUE(list->visibleRegion().contains(toQRect(scene::bounds(*chosen)).center().toPoint()));
 }
 

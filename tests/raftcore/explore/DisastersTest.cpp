@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "tests/Sizes.h"
 #include "tests/raftcore/explore/Searches.h"
@@ -29,7 +29,7 @@ std::vector<Violation> violationsWhenReplayed(const ClusterConfiguration& cluste
 }
 
 void expectDisaster(Defect defect) {
-    SCOPED_TRACE(mistakeOf(defect).name);
+    SCOPED_TRACE(defectText(defect).name);
     const auto setup = setupFor(Defects(defect));
     // For all but this one, the first run that is found is already the shortest known.
     const Bounds bounds = defect == Defect::obeyOldLeader ? Bounds() : Bounds{.forShortest = 0};
@@ -38,14 +38,15 @@ void expectDisaster(Defect defect) {
     const std::vector<Violation> violations = violationsWhenReplayed(setup.cluster, *finding.witness);
     ASSERT_FALSE(violations.empty());
     // An old leader that is obeyed costs a committed entry before a different one is applied.
-    const auto first = defect == Defect::obeyOldLeader ? Property::leaderCompleteness : mistakeOf(defect).breaks;
+    const auto first = defect == Defect::obeyOldLeader ? Property::leaderCompleteness : defectText(defect).breaks;
     EXPECT_EQ(violations.front().property, first);
     EXPECT_EQ(finding.witness->violation->property, first);
 }
 
 TEST(Disasters, AreKnownForExactlyTheDefectsThatBreakAPromise) {
     for (std::size_t i = 0; i < kDefects; ++i)
-        EXPECT_EQ(knownSteps(static_cast<Defect>(i)).has_value(), mistakeAt(i).breaks.has_value()) << mistakeAt(i).name;
+        EXPECT_EQ(knownSteps(static_cast<Defect>(i)).has_value(), defectTextAt(i).breaks.has_value())
+            << defectTextAt(i).name;
 }
 
 TEST(Disasters, ShortOnesAreFound) {
@@ -78,7 +79,7 @@ TEST(Disasters, WithoutTheDefectNothingIsFound) {
         const auto setup = setupFor(Defects(defect));
         const Finding finding = findingOf(Cluster(setup.cluster).withoutDefects(), goal::Broken{}, setup.limits,
                                           {.states = tests::runsHere(60'000)});
-        EXPECT_TRUE(finding.ending == Ending::exhausted || finding.ending == Ending::states) << mistakeOf(defect).name;
+        EXPECT_TRUE(finding.ending == Ending::exhausted || finding.ending == Ending::states) << defectText(defect).name;
     }
 }
 
@@ -87,8 +88,8 @@ TEST(Disasters, NoneIsShorterWithoutTheReductions) {
         const auto setup = setupFor(Defects(defect));
         const Finding finding =
             findingOf(Cluster(setup.cluster), goal::Broken{}, setup.limits, {}, {false, false, false});
-        EXPECT_EQ(stepsOf(finding), static_cast<int>(*knownSteps(defect))) << mistakeOf(defect).name;
-        EXPECT_TRUE(finding.isShortest) << mistakeOf(defect).name;
+        EXPECT_EQ(stepsOf(finding), static_cast<int>(*knownSteps(defect))) << defectText(defect).name;
+        EXPECT_TRUE(finding.isShortest) << defectText(defect).name;
     }
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/exercises/Drafts.h"
 #include "raftcore/explore/logtable/Occurrence.h"
 #include "raftcore/explore/questions/Prelude.h"
@@ -170,7 +170,7 @@ TEST(Exams, AnExpressionThatNoSearchCanAnswerIsRefused) {
 TEST(Exams, FiveChangesOfRulesLeaveAMajorityStuck) {
     for (const Defect defect : {Defect::leaveAtOnce, Defect::voteForBetterOnly, Defect::commitWaitsForAll,
                                 Defect::commitStopsAtOldTerm, Defect::noOwnVote}) {
-        SCOPED_TRACE(mistakeOf(defect).name);
+        SCOPED_TRACE(defectText(defect).name);
         Cluster cluster = withDefect(defect);
         const Finding finding = stallIn(cluster.configuration());
         ASSERT_TRUE(finding.witness);

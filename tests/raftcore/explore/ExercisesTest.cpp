@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/exercises/Practice.h"
 #include "raftcore/exercises/Proofs.h"
 #include "raftcore/exercises/Worksheet.h"

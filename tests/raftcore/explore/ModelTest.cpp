@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/explore/model/Model.h"
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/explore/search/Confirmation.h"
 #include "raftcore/explore/search/RandomWalk.h"
 #include "tests/Sizes.h"
@@ -72,7 +72,7 @@ TEST(Model, TakesEveryStepAsAClusterDoes) {
 TEST(Model, FindsAPromiseBrokenExactlyWhenAClusterDoes) {
     std::size_t broken = 0;
     for (std::uint64_t seed = 1; seed <= tests::runsHere(600); ++seed) {
-        SCOPED_TRACE("replay with the seed " + number(seed) + ": " + mistakeAt(seed % kDefects).name);
+        SCOPED_TRACE("replay with the seed " + number(seed) + ": " + defectTextAt(seed % kDefects).name);
         broken += walkInBoth(stormyStart(seed, true), seed) ? 1 : 0;
     }
     EXPECT_GE(broken, tests::runsHere(10));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/check/DefectText.h"
 #include "raftcore/check/Linearizability.h"
-#include "raftcore/check/Mistakes.h"
 #include "raftcore/check/Safety.h"
 #include "raftcore/explain/Explain.h"
 #include "raftcore/files/ScenarioFile.h"
@@ -146,7 +146,7 @@ TEST(GalleryOfDefects, EachBreaksItsPropertyThatHoldsWithItsRule) {
             if (!scenario->cluster.defects.has(defect))
                 continue;
             shown.insert(defect);
-            breaks = breaks || mistakeOf(defect).breaks;
+            breaks = breaks || defectText(defect).breaks;
         }
 
         EXPECT_NE(isSafe(*scenario), breaks) << file;

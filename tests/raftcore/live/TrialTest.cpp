@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/live/trials/Trial.h"
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "tests/Places.h"
 #include "tests/Sizes.h"
@@ -75,10 +75,10 @@ TEST(Trials, EachMistakeOfFigure2IsNamedByTheRuleThatItBreaks) {
         {Defect::neverStepBack, Rule::leaders3},
     };
     for (const auto& [defect, rule] : all) {
-        const Mistake& mistake = mistakeOf(defect);
-        const Trial trial = tryShipped(settingWith(Defects(defect)), mistake.scenario);
+        const DefectText& about = defectText(defect);
+        const Trial trial = tryShipped(settingWith(Defects(defect)), about.scenario);
         EXPECT_TRUE(trial.failure && trial.failure->rule == rule)
-            << mistake.name << ": " << (trial.failure ? trial.failure->text : "no failure");
+            << about.name << ": " << (trial.failure ? trial.failure->text : "no failure");
     }
 }
 
@@ -108,7 +108,7 @@ TEST(Trials, TheSecondVoteOfABeatenCandidateIsHarmless) {
         {"do": "drop", "message": "RequestVote", "from": 3, "to": 2},
         {"do": "delay", "message": "RequestVote", "from": 1, "to": 3, "by": 100})");
     ASSERT_TRUE(trial.failure);
-    EXPECT_EQ(trial.failure->cost, MistakeCost::harmless) << trial.failure->text;
+    EXPECT_EQ(trial.failure->cost, FailureCost::harmless) << trial.failure->text;
 }
 
 TEST(Trials, AFailingSeedIsShortenedUntilEachActionIsNeeded) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/logs/LogRecording.h"
 #include "raftcore/simulation/actions/GuestActions.h"
 #include "tests/Sizes.h"
@@ -146,8 +146,8 @@ TEST(LogProperties, TheLineOfTheManualShowsWhateverAMistakeBreaks) {
             if (violations.empty() || violations.front().property == Property::linearizability)
                 continue;
             ++broken;
-            EXPECT_NE(wrongIn(manualLines(timeline)), "") << mistakeOf(defect).name << ", seed " << seed;
-            EXPECT_NE(wrongIn(tests::printedEvents(timeline)), "") << mistakeOf(defect).name << ", seed " << seed;
+            EXPECT_NE(wrongIn(manualLines(timeline)), "") << defectText(defect).name << ", seed " << seed;
+            EXPECT_NE(wrongIn(tests::printedEvents(timeline)), "") << defectText(defect).name << ", seed " << seed;
         }
     }
     EXPECT_GT(broken, 0U);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/logs/LogReading.h"
 
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/explain/Explain.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/Measures.h"
@@ -329,7 +329,7 @@ TEST(TraceFile, FindsTheMistakesOfBrokenServersInWhatTheyPrint) {
                     isFound = isFound || each.rule == rule;
             }
         }
-        EXPECT_TRUE(isFound) << mistakeOf(defect).name;
+        EXPECT_TRUE(isFound) << defectText(defect).name;
     }
 }
 

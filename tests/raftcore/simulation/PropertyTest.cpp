@@ -5,8 +5,8 @@
 #include "tests/support/runs/Table.h"
 #include "tests/support/runs/Weather.h"
 
+#include "raftcore/check/DefectText.h"
 #include "raftcore/check/Linearizability.h"
-#include "raftcore/check/Mistakes.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
 
 #include <algorithm>
@@ -148,7 +148,7 @@ std::vector<std::size_t> defectsThatBreakAPromise() {
     std::vector<std::size_t> defects;
     for (std::size_t each = 0; each < raft::kDefects; ++each) {
         // That one needs a crash right after a certain message, which random runs miss. DisastersTest finds it.
-        if (raft::mistakeAt(each).breaks && static_cast<Defect>(each) != Defect::writeVoteBeforeTerm)
+        if (raft::defectTextAt(each).breaks && static_cast<Defect>(each) != Defect::writeVoteBeforeTerm)
             defects.push_back(each);
     }
     return defects;
@@ -167,7 +167,7 @@ TEST_P(DefectRuns, BreakThePromiseThatTheRuleIsFor) {
 }
 
 INSTANTIATE_TEST_SUITE_P(EachRule, DefectRuns, testing::ValuesIn(defectsThatBreakAPromise()),
-                         [](const auto& each) { return std::string(raft::mistakeAt(each.param).name); });
+                         [](const auto& each) { return std::string(raft::defectTextAt(each.param).name); });
 
 /// Users must be able to study a broken Raft: with any two mistakes, and whatever they break, the program keeps
 /// running.

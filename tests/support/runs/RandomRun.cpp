@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/runs/RandomRun.h"
 
+#include "raftcore/check/DefectText.h"
 #include "raftcore/check/Linearizability.h"
-#include "raftcore/check/Mistakes.h"
 #include "raftcore/protocol/Invariants.h"
 #include "raftcore/simulation/actions/ClientActions.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
@@ -39,7 +39,7 @@ raft::ClusterConfiguration withDefects(raft::ClusterConfiguration configuration,
     for (std::size_t i = 0; i < raft::kDefects; ++i) {
         const auto defect = static_cast<raft::Defect>(i);
         if (defects.has(defect))
-            raft::turnOn(configuration.options, raft::mistakeOf(defect).rule);
+            raft::turnOn(configuration.options, raft::defectText(defect).rule);
         if (defects.has(defect) && defect == raft::Defect::answerBeforeWriting)
             configuration.timing.diskWrite = {1'000, 50'000};
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/runs/Table.h"
 
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "tests/support/runs/RandomRun.h"
 
 #include <algorithm>
@@ -12,7 +12,7 @@
 namespace tests {
 
 std::optional<std::uint64_t> runsUntilBroken(raft::Defect defect, std::uint64_t seed, std::uint64_t most) {
-    const auto& promise = raft::mistakeOf(defect).breaks;
+    const auto& promise = raft::defectText(defect).breaks;
     RunSettings settings;
     settings.defects.insert(defect);
     // A broken log can be noticed before anything wrong is applied.
@@ -28,12 +28,12 @@ std::optional<std::uint64_t> runsUntilBroken(raft::Defect defect, std::uint64_t 
 std::uint64_t printTable(std::uint64_t seed, std::uint64_t most) {
     std::uint64_t missing = 0;
     for (std::size_t i = 0; i < raft::kDefects; ++i) {
-        const raft::Mistake& mistake = raft::mistakeOf(static_cast<raft::Defect>(i));
-        if (!mistake.breaks)
+        const raft::DefectText& about = raft::defectText(static_cast<raft::Defect>(i));
+        if (!about.breaks)
             continue;
         const auto runs = runsUntilBroken(static_cast<raft::Defect>(i), seed, most);
         missing += runs ? 0 : 1;
-        std::printf("%-24s %-22s %s\n", mistake.name, raft::propertyText(*mistake.breaks).title,
+        std::printf("%-24s %-22s %s\n", about.name, raft::propertyText(*about.breaks).title,
                     runs ? std::to_string(*runs).c_str() : "not found");
         std::fflush(stdout);
     }

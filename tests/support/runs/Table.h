@@ -11,7 +11,7 @@
 namespace tests {
 
 /// How many runs, from this seed on and at most `most`, it takes until a defect breaks the promise that the catalogue
-/// names (raftcore/check/Mistakes.h); none if no run does, or if it breaks none.
+/// names (raftcore/check/DefectText.h); none if no run does, or if it breaks none.
 std::optional<std::uint64_t> runsUntilBroken(raft::Defect defect, std::uint64_t seed, std::uint64_t most);
 
 /// Prints a line for each defect that breaks a promise, and returns how many were not found.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/MainWindow.h"
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/explore/likelihood/Futures.h"
 #include "raftcore/explore/search/BreadthFirstSearch.h"
 #include "raftcore/explore/search/Confirmation.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/explain/Explain.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "tests/support/runs/RandomRun.h"
@@ -31,7 +31,7 @@ constexpr const char* kHelp =
     "  --seed S       the first seed, from 0 to 2^53 - 1; the next run takes the next. By default the time of day.\n"
     "  --runs N       ends after N runs\n"
     "  --minutes M    ends after M minutes\n"
-    "  --defect NAME  makes a mistake, such as forgetVote; raftcore/check/Mistakes.cpp has them all\n"
+    "  --defect NAME  makes a mistake, such as forgetVote; raftcore/check/DefectText.cpp has them all\n"
     "  --table        tells for each mistake after how many runs it breaks its promise, of at most --runs\n"
     "  --logs         reads each run as a log of states and in five students' words; nothing may look wrong\n"
     "  --trace        tells every event in words, with --logs as a line of the log\n"
@@ -70,7 +70,7 @@ bool parseNumber(const char* text, std::uint64_t& number) {
     return error == std::errc() && rest == end && number <= raft::kMaximumSeed;
 }
 
-const char* nameAt(std::size_t defect) { return raft::mistakeOf(static_cast<raft::Defect>(defect)).name; }
+const char* nameAt(std::size_t defect) { return raft::defectText(static_cast<raft::Defect>(defect)).name; }
 
 bool parseDefect(const char* name, raft::Defects& defects) {
     for (std::size_t i = 0; i < raft::kDefects; ++i) {

@@ -83,12 +83,12 @@ raft::Trial trialWith(raft::Defect defect, const std::string& name) {
 }
 
 TEST(LabFindings, TheGravestComesFirstWithItsSmallestSituation) {
-    using Cost = raft::MistakeCost;
+    using Cost = raft::FailureCost;
     const TestResults all{{trialWith(raft::Defect::neverStepBack, "never-steps-back"),
                            trialWith(raft::Defect::applyAtOnce, "commands-without-a-minority"),
                            trialWith(raft::Defect::applyAtOnce, "first-commands"),
                            trialWith(raft::Defect::clearVoteInTerm, "heartbeat-clears-the-vote")}};
-    std::vector<raft::MistakeCost> costs;
+    std::vector<raft::FailureCost> costs;
     for (const Finding& each : all.findings())
         costs.push_back(costOf(each));
     ASSERT_EQ(costs, (std::vector{Cost::promiseBroken, Cost::promiseAtRisk, Cost::progress}));

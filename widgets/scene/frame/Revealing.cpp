@@ -81,7 +81,7 @@ void showOnly(const raft::Reveals& revealed, const raft::Cluster& cluster, Stage
     facts.losses.clear();
     facts.blocked.clear();
     // An introduction turns rules off only to set up its run, so they are not shown.
-    facts.mistakes.clear();
+    facts.defects.clear();
     facts.joint.reset();
 }
 

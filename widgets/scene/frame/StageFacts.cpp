@@ -479,8 +479,8 @@ MessageFact messageFact(const raft::InFlight& flight, raft::Time time) {
     return fact;
 }
 
-std::vector<MistakeFact> mistakesIn(const raft::Cluster& cluster) {
-    std::vector<MistakeFact> found;
+std::vector<DefectFact> defectsIn(const raft::Cluster& cluster) {
+    std::vector<DefectFact> found;
     const auto add = [&found](const std::string& server, const raft::Defects& defects, const raft::Defects& known) {
         for (std::size_t i = 0; i < raft::kDefects; ++i) {
             const auto defect = static_cast<raft::Defect>(i);
@@ -519,7 +519,7 @@ StageFacts factsOf(const Frame& frame) {
     readCommitted(cluster, facts);
     facts.lost = lostFacts(frame);
     readBlocked(cluster.network(), facts);
-    facts.mistakes = mistakesIn(cluster);
+    facts.defects = defectsIn(cluster);
     readJoint(frame, facts);
     if (frame.options.lesson.reveals)
         showOnly(*frame.options.lesson.reveals, cluster, facts);

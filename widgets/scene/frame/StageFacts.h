@@ -284,12 +284,12 @@ struct JointFact {
 };
 
 /// A rule that is turned off.
-struct MistakeFact {
+struct DefectFact {
     /// The server for which it is off; empty if it is off for all.
     std::string server;
     raft::Defect defect{};
 
-    friend bool operator==(const MistakeFact&, const MistakeFact&) = default;
+    friend bool operator==(const DefectFact&, const DefectFact&) = default;
 };
 
 /// Everything that a stage shows of a cluster.
@@ -306,7 +306,7 @@ struct StageFacts {
     std::vector<LostFact> lost{};
     /// Kinds of message that are blocked everywhere, by their names in the paper; "" stands for all kinds.
     std::vector<std::string> blocked{};
-    std::vector<MistakeFact> mistakes{};
+    std::vector<DefectFact> defects{};
     std::size_t voters = 0;
     /// The joint configuration in force; if there are several, the one most relevant to the viewer.
     std::optional<JointFact> joint{};
@@ -327,7 +327,7 @@ StageFacts factsOf(const Frame& frame);
 void showOnly(const raft::Reveals& revealed, const raft::Cluster& cluster, StageFacts& facts);
 
 /// The rules that are turned off, starting with those that are off for all servers.
-std::vector<MistakeFact> mistakesIn(const raft::Cluster& cluster);
+std::vector<DefectFact> defectsIn(const raft::Cluster& cluster);
 
 /// The entries that were lost a moment ago.
 std::vector<LostFact> lostFacts(const Frame& frame);

@@ -46,7 +46,7 @@ enum class Subject : std::uint8_t {
     violation,   ///< the witness with this number of a broken property
     caption,     ///< the caption with this number, from 0, in a list
     control,     ///< the button with this number (`Control`)
-    mistake,     ///< a classic mistake that leaves a rule out, by its position; on the stage, all active ones
+    defect,      ///< a classic mistake that leaves a rule out, by its position; on the stage, all active ones
     answer,      ///< whether `server` could win or, with a `number`, what becomes of its entry at that index
     folded,      ///< the first `number` entries of the log of `server`, as one block
     term,        ///< the current term of `server`, on a board

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/stage/Rows.h"
 
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "widgets/scene/frame/Details.h"
 #include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/logs/EntryFates.h"
@@ -421,8 +421,8 @@ private:
         add({Subject::partition, 0, 0, 0},
             isParting ? partingPreview(facts_, frame_, layout_, canvas_, plain_) : frame_.hint, Weight::semiBold,
             theme_.ink);
-        for (const MistakeFact& each : facts_.mistakes)
-            add({Subject::mistake, 0, 0, raft::kMistakes}, "× " + mistakeWords(each, words), Weight::semiBold,
+        for (const DefectFact& each : facts_.defects)
+            add({Subject::defect, 0, 0, raft::kDefectTexts}, "× " + defectWords(each, words), Weight::semiBold,
                 theme_.danger);
         for (std::size_t side = 0; side < facts_.sides.size(); ++side) {
             const auto [name, numbers] = sideWords(facts_, side, words);

@@ -567,7 +567,7 @@ StageLayout stageLayout(const StageFacts& facts, const ViewOptions& options, Siz
     layout.seats.resize(std::max<std::size_t>(1, facts.servers.size()));
     layout.corner = {0, 0, size.width / 3, task.area.top() + kCornerHeight * task.texts.least};
     // The rules that are turned off take a few lines below the committed entries.
-    if (!facts.mistakes.empty())
+    if (!facts.defects.empty())
         layout.corner = {0, 0, size.width / 2, layout.corner.height + 4 * task.texts.least};
     layout.clients = std::move(withClients.clients);
     layout.wideClients = withClients.wideClients;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/stage/StageWords.h"
 
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/simulation/Parting.h"
 #include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/picture/Joining.h"
@@ -76,7 +76,7 @@ public:
         double y = kFromEdge;
         if (const double height = frame_.options.committedRow ? drawCommitted() : 0; height > 0)
             y = kCorner + height + 7;
-        drawHint(drawMistakes(y));
+        drawHint(drawDefects(y));
         if (frame_.partingLine.size() > 1) {
             drawPreview();
         } else {
@@ -209,20 +209,20 @@ private:
     }
 
     /// Lists the rules that are turned off, and returns where the next line goes.
-    double drawMistakes(double y) {
-        if (facts_.mistakes.empty())
+    double drawDefects(double y) {
+        if (facts_.defects.empty())
             return y;
         std::string text;
         std::string brief;
-        for (const MistakeFact& each : facts_.mistakes) {
+        for (const DefectFact& each : facts_.defects) {
             const std::string before = text.empty() ? "× " : " · ";
-            text += before + mistakeWords(each, canvas_.words);
+            text += before + defectWords(each, canvas_.words);
             // In a small window, omitting the server is clear enough for a mistake that all servers make.
-            brief += before + (each.server.empty() ? canvas_.words.say(raft::mistakeOf(each.defect).mistake)
-                                                   : mistakeWords(each, canvas_.words));
+            brief += before + (each.server.empty() ? canvas_.words.say(raft::defectText(each.defect).title)
+                                                   : defectWords(each, canvas_.words));
         }
         const Font font{layout_.sizes.texts.least, Weight::semiBold};
-        sketch_.show({Subject::mistake, 0, 0, raft::kMistakes});
+        sketch_.show({Subject::defect, 0, 0, raft::kDefectTexts});
         const Rect line{kFromEdge, y, 0, font.size};
         return drawLines(blockOf(text, font, line).lines.empty() ? brief : text, font, line, canvas_.theme.danger) +
                font.size * 0.6;
@@ -533,11 +533,11 @@ std::string partingPreview(const StageFacts& facts, const Frame& frame, const St
     return raft::listOf(names, " | ");
 }
 
-std::string mistakeWords(const MistakeFact& fact, const Words& words) {
-    const std::string mistake = words.say(raft::mistakeOf(fact.defect).mistake);
+std::string defectWords(const DefectFact& fact, const Words& words) {
+    const std::string title = words.say(raft::defectText(fact.defect).title);
     //: A server, and the mistake that it makes
-    return fact.server.empty() ? words.say({QT_TRANSLATE_NOOP("text", "Every server: %1"), {mistake}})
-                               : words.say({QT_TRANSLATE_NOOP("text", "%1: %2"), {fact.server, mistake}});
+    return fact.server.empty() ? words.say({QT_TRANSLATE_NOOP("text", "Every server: %1"), {title}})
+                               : words.say({QT_TRANSLATE_NOOP("text", "%1: %2"), {fact.server, title}});
 }
 
 std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number, const Words& words) {

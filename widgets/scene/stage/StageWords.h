@@ -20,7 +20,7 @@ raft::Text stageHint(const StageFacts& facts);
 std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number, const Words& words);
 
 /// A rule that is turned off, in words: "S3: A heartbeat clears its vote".
-std::string mistakeWords(const MistakeFact& fact, const Words& words);
+std::string defectWords(const DefectFact& fact, const Words& words);
 
 /// The frame's own hint, or else the stage's where it gives any.
 std::string shownHint(const StageFacts& facts, const Frame& frame, const Words& words);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/words/Describe.h"
 
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/values/Typesetting.h"
 #include "widgets/scene/logs/EntryFates.h"
 #include "widgets/scene/logs/OpenMessage.h"
@@ -481,10 +481,10 @@ std::string describe(const Frame& frame, std::optional<StageFacts>& facts, const
         return formatter.conditions(id.server);
     case Subject::side:
         return formatter.side(static_cast<std::size_t>(id.number));
-    case Subject::mistake: {
+    case Subject::defect: {
         Clauses line(words);
-        for (const MistakeFact& each : formatter.facts().mistakes)
-            line.addSpoken(mistakeWords(each, words));
+        for (const DefectFact& each : formatter.facts().defects)
+            line.addSpoken(defectWords(each, words));
         return words.say({QT_TRANSLATE_NOOP("text", "left out here: %1"), {line.line()}});
     }
     case Subject::hint:
@@ -504,8 +504,8 @@ std::vector<Id> spokenIds(const Frame& frame) {
     }
     if (!facts.committed.empty())
         ids.push_back({Subject::committed, 0, 0, 0});
-    if (!facts.mistakes.empty())
-        ids.push_back({Subject::mistake, 0, 0, raft::kMistakes});
+    if (!facts.defects.empty())
+        ids.push_back({Subject::defect, 0, 0, raft::kDefectTexts});
     for (std::size_t i = 0; i < facts.sides.size(); ++i)
         ids.push_back({Subject::side, 0, 0, i});
     for (const ServerFact& server : facts.servers) {

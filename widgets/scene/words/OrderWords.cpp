@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/words/OrderWords.h"
 
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/files/StepFields.h"
 #include "raftcore/simulation/actions/GuestActions.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
@@ -119,7 +119,7 @@ public:
         std::vector<std::string> rules;
         for (std::size_t i = 0; i < raft::kDefects; ++i) {
             if (defects.has(static_cast<raft::Defect>(i)))
-                rules.push_back(words_.translated(raft::mistakeOf(static_cast<raft::Defect>(i)).mistake));
+                rules.push_back(words_.translated(raft::defectText(static_cast<raft::Defect>(i)).title));
         }
         if (rules.empty())
             say(QT_TRANSLATE_NOOP("text", "no rule"));

@@ -27,41 +27,41 @@ static constexpr int kBeside = 720;
 static constexpr int kCard = 320;
 
 /// The rules with their mistakes. The number of a line is the mistake's position in the catalogue.
-class BreakPanel::MistakeList : public PageView {
+class BreakPanel::DefectList : public PageView {
 public:
-    MistakeList(BreakPanel& panel, const ViewState& view) : PageView(view), panel_(panel) {}
+    DefectList(BreakPanel& panel, const ViewState& view) : PageView(view), panel_(panel) {}
 
-    void show(const scene::MistakePageFrame& frame) {
+    void show(const scene::DefectPageFrame& frame) {
         frame_ = frame;
         fit();
     }
     void choose(const scene::Id& id) override { panel_.choose(static_cast<std::size_t>(id.number)); }
 
 private:
-    static const raft::Mistake& mistakeOf(const scene::Id& id) {
-        return raft::mistakeAt(static_cast<std::size_t>(id.number));
+    static const raft::DefectText& defectText(const scene::Id& id) {
+        return raft::defectTextAt(static_cast<std::size_t>(id.number));
     }
     [[nodiscard]] QString stepsOf(const scene::Id& id) const {
         return panel_.stepsAt(static_cast<std::size_t>(id.number));
     }
-    scene::Picture draw(const scene::Canvas& canvas) const override { return scene::mistakePage(frame_, canvas); }
+    scene::Picture draw(const scene::Canvas& canvas) const override { return scene::defectPage(frame_, canvas); }
     QString describe(const scene::Id& id) const override {
-        const QString mistake = translatedTemplate(mistakeOf(id).mistake);
-        return stepsOf(id).isEmpty() ? mistake : clauses({mistake, stepsOf(id)});
+        const QString title = translatedTemplate(defectText(id).title);
+        return stepsOf(id).isEmpty() ? title : clauses({title, stepsOf(id)});
     }
     QString tipFor(const std::optional<scene::Id>& id) const override {
-        return id ? translatedTemplate(mistakeOf(*id).how) : QString();
+        return id ? translatedTemplate(defectText(*id).how) : QString();
     }
 
     BreakPanel& panel_;
-    scene::MistakePageFrame frame_;
+    scene::DefectPageFrame frame_;
 };
 
 BreakPanel::BreakPanel(Session& session, const Player& player, const ViewState& view, QWidget* parent)
     : QWidget(parent)
     , session_(session)
     , view_(view)
-    , page_(named("mistakePage", new MistakeList(*this, view)))
+    , page_(named("mistakePage", new DefectList(*this, view)))
     , row_(new QBoxLayout(QBoxLayout::LeftToRight, this))
     , title_(styled("heading", makeParagraph("mistake")))
     , how_(makeParagraph("mistakeHow"))
@@ -123,7 +123,7 @@ void BreakPanel::resizeEvent(QResizeEvent* event) {
     card->setMaximumWidth(isBeside ? kCard : QWIDGETSIZE_MAX);
     card->setMinimumWidth(isBeside ? kCard : 0);
     // The list has its new height only after the layout has run.
-    QTimer::singleShot(0, this, [this] { page_->reveal({scene::Subject::mistake, 0, 0, chosen_}); });
+    QTimer::singleShot(0, this, [this] { page_->reveal({scene::Subject::defect, 0, 0, chosen_}); });
     // The list also names the safety property, and the steps.
     cost_->setVisible(isBeside);
     known_->setVisible(isBeside && !known_->text().isEmpty());
@@ -131,13 +131,13 @@ void BreakPanel::resizeEvent(QResizeEvent* event) {
 
 void BreakPanel::choose(std::size_t position) {
     chosen_ = position;
-    const raft::Mistake& mistake = raft::mistakeAt(chosen_);
-    title_->setText(translatedTemplate(mistake.mistake));
-    how_->setText(translatedTemplate(mistake.how));
-    cost_->setText(mistake.breaks ? tr("It breaks %1: %2")
-                                        .arg(translatedTemplate(raft::propertyText(*mistake.breaks).title),
-                                             translatedTemplate(raft::propertyText(*mistake.breaks).sentence))
-                                  : tr("It breaks none of Raft's promises, but it has a price: see for yourself."));
+    const raft::DefectText& about = raft::defectTextAt(chosen_);
+    title_->setText(translatedTemplate(about.title));
+    how_->setText(translatedTemplate(about.how));
+    cost_->setText(about.breaks ? tr("It breaks %1: %2")
+                                      .arg(translatedTemplate(raft::propertyText(*about.breaks).title),
+                                           translatedTemplate(raft::propertyText(*about.breaks).sentence))
+                                : tr("It breaks none of Raft's promises, but it has a price: see for yourself."));
     const QString steps = stepsAt(chosen_);
     known_->setText(steps.isEmpty() ? QString() : tr("Shortest run known: %1").arg(steps));
     known_->setVisible(width() >= kBeside && !steps.isEmpty());
@@ -164,7 +164,7 @@ std::size_t BreakPanel::search(const scene::TextFilter& filter) {
 
 void BreakPanel::refresh() {
     const raft::Cluster& cluster = session_.cluster();
-    scene::MistakePageFrame frame{cluster.defects(), chosen_, view_.options().textScale};
+    scene::DefectPageFrame frame{cluster.defects(), chosen_, view_.options().textScale};
     for (const raft::Host& host : cluster.hosts()) {
         for (std::size_t i = 0; i < raft::kDefects; ++i) {
             if (host.server.defects().has(static_cast<raft::Defect>(i)))
@@ -204,7 +204,7 @@ void BreakPanel::makeAnew() {
     const raft::ClusterConfiguration& now = session_.timeline().configuration();
     raft::ClusterConfiguration anew = raft::ClusterConfiguration::ofSize(now.servers.size(), now.seed);
     anew.options = now.options;
-    raft::turnOn(anew.options, raft::mistakeAt(chosen_).rule);
+    raft::turnOn(anew.options, raft::defectTextAt(chosen_).rule);
     for (const raft::Action& action : raft::actionsOf(chosen_, wanted(), session_.cluster())) {
         const auto* set = action.as<raft::action::SetDefects>();
         if (set && set->server == 0)
@@ -222,8 +222,8 @@ void BreakPanel::makeAnew() {
 }
 
 void BreakPanel::showCost() {
-    const raft::Mistake& mistake = raft::mistakeAt(chosen_);
-    emit scenarioWanted(QString::fromLatin1(mistake.scenario), translatedTemplate(mistake.mistake));
+    const raft::DefectText& about = raft::defectTextAt(chosen_);
+    emit scenarioWanted(QString::fromLatin1(about.scenario), translatedTemplate(about.title));
 }
 
 void BreakPanel::findDisaster() { emit disasterWanted(static_cast<raft::Defect>(chosen_)); }

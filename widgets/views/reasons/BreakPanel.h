@@ -2,7 +2,7 @@
 #pragma once
 
 #include "widgets/playback/Session.h"
-#include "widgets/scene/panels/MistakePage.h"
+#include "widgets/scene/panels/DefectPage.h"
 #include "widgets/scene/panels/RulePage.h"
 #include "widgets/views/reasons/PageView.h"
 
@@ -50,7 +50,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    class MistakeList;
+    class DefectList;
 
     QWidget* makeCard();
     QPushButton* makeButton(QLayout& row, const char* name, const QString& text, void (BreakPanel::*press)());
@@ -66,7 +66,7 @@ private:
 
     Session& session_;
     const ViewState& view_;
-    MistakeList* page_;
+    DefectList* page_;
     QBoxLayout* row_;
     QLabel* title_;
     QLabel* how_;

@@ -170,8 +170,8 @@ void SafetyPanel::showViolation(const raft::Violation& violation) {
     witnesses_->setText(QStringLiteral("<table cellspacing='0'>") + lines + QStringLiteral("</table>"));
     witnesses_->setVisible(!lines.isEmpty());
     QStringList rules;
-    for (const scene::MistakeFact& fact : scene::mistakesIn(session_.cluster()))
-        rules += QString::fromStdString(scene::mistakeWords(fact, pictureWords()));
+    for (const scene::DefectFact& fact : scene::defectsIn(session_.cluster()))
+        rules += QString::fromStdString(scene::defectWords(fact, pictureWords()));
     QStringList causes;
     if (!rules.isEmpty())
         causes += tr("This is against Raft's rules. %1.").arg(rules.join(translatedTemplate("; ")));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/panels/MistakePage.h"
+#include "widgets/scene/panels/DefectPage.h"
 #include "tests/support/scene/PictureChecks.h"
 #include "tests/widgets/scene/SceneFixture.h"
 
@@ -9,32 +9,32 @@
 
 namespace scene {
 
-class MistakePageTest : public SceneTest, public testing::WithParamInterface<double> {
+class DefectPageTest : public SceneTest, public testing::WithParamInterface<double> {
 protected:
-    [[nodiscard]] Picture drawPage(const MistakePageFrame& wanted) const {
-        return mistakePage(wanted, canvas({GetParam(), 0}));
+    [[nodiscard]] Picture drawPage(const DefectPageFrame& wanted) const {
+        return defectPage(wanted, canvas({GetParam(), 0}));
     }
 };
 
-TEST_P(MistakePageTest, HasEachMistakeOnceAndRoomForAll) {
+TEST_P(DefectPageTest, HasEachMistakeOnceAndRoomForAll) {
     const Picture picture = drawPage({});
     std::set<std::uint64_t> found;
     for (const HitShape& hit : picture.hits)
         EXPECT_TRUE(found.insert(hit.id.number).second) << hit.id.number;
 
-    EXPECT_EQ(found.size(), raft::kMistakes);
+    EXPECT_EQ(found.size(), raft::kDefectTexts);
     EXPECT_EQ(joined(whatLeaves(picture)), "");
     EXPECT_EQ(joined(whatOverlaps(picture)), "");
 }
 
-TEST_P(MistakePageTest, MarksInRedWhatSomeServerDoesNow) {
-    const Id id{Subject::mistake, 0, 0, static_cast<std::uint64_t>(raft::Defect::voteAgain)};
+TEST_P(DefectPageTest, MarksInRedWhatSomeServerDoesNow) {
+    const Id id{Subject::defect, 0, 0, static_cast<std::uint64_t>(raft::Defect::voteAgain)};
     const auto ink = [&](const Picture& picture) { return shown(picture, LayerKind::words, id).front().fill; };
     EXPECT_EQ(ink(drawPage({})), theme.ink);
 
     EXPECT_EQ(ink(drawPage({raft::Defects(raft::Defect::voteAgain)})), theme.danger);
 }
 
-INSTANTIATE_TEST_SUITE_P(InAColumnAndInTheBigPlace, MistakePageTest, testing::Values(320.0, 640.0, 1280.0));
+INSTANTIATE_TEST_SUITE_P(InAColumnAndInTheBigPlace, DefectPageTest, testing::Values(320.0, 640.0, 1280.0));
 
 } // namespace scene

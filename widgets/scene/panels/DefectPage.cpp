@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/panels/MistakePage.h"
+#include "widgets/scene/panels/DefectPage.h"
 
 #include "widgets/scene/panels/Columns.h"
 #include "widgets/scene/panels/RulePage.h"
@@ -13,9 +13,9 @@ namespace {
 
 using raft::Rule;
 
-class MistakePagePainter : Columns {
+class DefectPagePainter : Columns {
 public:
-    MistakePagePainter(const MistakePageFrame& frame, const Canvas& canvas)
+    DefectPagePainter(const DefectPageFrame& frame, const Canvas& canvas)
         : Columns(canvas, frame.textScale)
         , frame_(frame)
         , stepsFont_{kSmallestText * frame.textScale, Weight::semiBold} {
@@ -39,14 +39,14 @@ public:
             for (const Rule rule : rules)
                 drawRule(rule, isNumbered ? numberOf(rule) : std::string());
         }
-        const std::vector<std::size_t> settings = found(raft::kDefects, raft::kMistakes);
+        const std::vector<std::size_t> settings = found(raft::kDefects, raft::kDefectTexts);
         if (settings.empty())
             return finish();
         beginGroup(groups.size(), 0);
         heading(canvas_.words.say(QT_TRANSLATE_NOOP("text", "Settings")), {});
         drawText(canvas_.words.say(QT_TRANSLATE_NOOP("text", "Not rules, but mistakes here cost as much.")), "·");
         for (const std::size_t position : settings)
-            drawMistake(position);
+            drawDefect(position);
         return finish();
     }
 
@@ -59,9 +59,9 @@ private:
         const Words& words = canvas_.words;
         std::vector<std::size_t> positions;
         for (; from < end; ++from) {
-            const raft::Mistake& each = raft::mistakeAt(from);
+            const raft::DefectText& each = raft::defectTextAt(from);
             const char* cost = each.breaks ? raft::propertyText(*each.breaks).title : "";
-            if (!frame_.filter || frame_.filter(words.say(each.mistake) + " " + words.say(each.how) + " " +
+            if (!frame_.filter || frame_.filter(words.say(each.title) + " " + words.say(each.how) + " " +
                                                 words.say(cost) + " " + searchedText(each.rule, words)))
                 positions.push_back(from);
         }
@@ -70,7 +70,7 @@ private:
 
     [[nodiscard]] std::vector<std::size_t> foundAbout(Rule rule) const {
         std::vector<std::size_t> positions = defects_;
-        std::erase_if(positions, [rule](std::size_t each) { return raft::mistakeAt(each).rule != rule; });
+        std::erase_if(positions, [rule](std::size_t each) { return raft::defectTextAt(each).rule != rule; });
         return positions;
     }
 
@@ -81,7 +81,7 @@ private:
         if (!kept.empty())
             drawText(kept, "–");
         for (const std::size_t position : foundAbout(rule))
-            drawMistake(position);
+            drawDefect(position);
         y() += 4 * unit_;
     }
 
@@ -93,23 +93,23 @@ private:
     }
 
     /// Draws a mistake, followed by what it breaks if there is room.
-    void drawMistake(std::size_t position) {
-        const raft::Mistake& mistake = raft::mistakeAt(position);
+    void drawDefect(std::size_t position) {
+        const raft::DefectText& about = raft::defectTextAt(position);
         const bool isMade = position < raft::kDefects && frame_.made.has(static_cast<raft::Defect>(position));
         const Font font = isMade ? bold_ : Font{font_.size, Weight::medium};
-        const std::string cost = canvas_.words.say(mistake.breaks ? raft::propertyText(*mistake.breaks).title
-                                                                  : QT_TRANSLATE_NOOP("text", "no progress"));
-        const double column = mistake.breaks ? stepsColumn_ : 0;
+        const std::string cost = canvas_.words.say(about.breaks ? raft::propertyText(*about.breaks).title
+                                                                : QT_TRANSLATE_NOOP("text", "no progress"));
+        const double column = about.breaks ? stepsColumn_ : 0;
         const double costWidth = canvas_.measure.width(cost, font_) + column + 12;
         const std::vector<std::string> lines =
-            wrapped(canvas_.measure, canvas_.words.say(mistake.mistake), font, width_ - indent(), 4);
+            wrapped(canvas_.measure, canvas_.words.say(about.title), font, width_ - indent(), 4);
         const double last = canvas_.measure.width(lines.back(), font);
         const bool isBeside = last + costWidth < width_ - indent();
         const double height = step() * static_cast<double>(lines.size() + (isBeside ? 0 : 1)) + 7;
         const Rect place{left() + indent() - 6, y(), width_ - indent() + 12, height};
         if (frame_.chosen == position)
             highlight(place.grown(-0.5), true);
-        const Id id{Subject::mistake, 0, 0, position};
+        const Id id{Subject::defect, 0, 0, position};
         words_.show(id);
         const double baseline = words_.lines({left() + indent(), y() + 3.5 + step() * 0.8}, lines, font,
                                              isMade ? canvas_.theme.danger : canvas_.theme.ink, step(), 0);
@@ -121,7 +121,7 @@ private:
         y() += height;
     }
 
-    const MistakePageFrame& frame_;
+    const DefectPageFrame& frame_;
     std::vector<std::size_t> defects_ = found(0, raft::kDefects);
     Font stepsFont_;
     double stepsColumn_ = 0;
@@ -129,8 +129,8 @@ private:
 
 } // namespace
 
-Picture mistakePage(const MistakePageFrame& frame, const Canvas& canvas) {
-    return MistakePagePainter(frame, canvas).picture();
+Picture defectPage(const DefectPageFrame& frame, const Canvas& canvas) {
+    return DefectPagePainter(frame, canvas).picture();
 }
 
 } // namespace scene

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/simulation/actions/SettingActions.h"
@@ -25,59 +25,59 @@ namespace raft {
 
 namespace {
 
-Scenario scenarioOf(const Mistake& mistake) {
-    const std::string file = std::string(tests::resourcesFolder()) + "/scenarios/" + mistake.scenario + ".raft";
+Scenario scenarioOf(const DefectText& about) {
+    const std::string file = std::string(tests::resourcesFolder()) + "/scenarios/" + about.scenario + ".raft";
     auto scenario = readScenario(contentOf(file));
     EXPECT_TRUE(scenario) << file;
     return scenario ? std::move(*scenario) : Scenario();
 }
 
-class EachMistake : public testing::TestWithParam<std::size_t> {
+class EachDefectText : public testing::TestWithParam<std::size_t> {
 protected:
-    [[nodiscard]] const Mistake& mistake() const { return mistakeAt(GetParam()); }
+    [[nodiscard]] const DefectText& about() const { return defectTextAt(GetParam()); }
 };
 
 /// The mistakes that leave out a rule.
-class EachDefectInItsRun : public EachMistake {};
+class EachDefectInItsRun : public EachDefectText {};
 
 } // namespace
 
-TEST(Mistakes, AreListedInTheManualWithWhatTheyCost) {
+TEST(DefectTexts, AreListedInTheManualWithWhatTheyCost) {
     const std::string manual = contentOf(std::string(tests::sourceFolder()) + "/docs/files.md");
     for (std::size_t i = 0; i < kDefects; ++i) {
-        const Mistake& mistake = mistakeOf(static_cast<Defect>(i));
-        const std::string cost = mistake.breaks ? propertyText(*mistake.breaks).title : "progress";
-        const std::string row = "| `" + std::string(mistake.name) + "` | " + mistake.mistake + " | " + cost + " |\n";
+        const DefectText& about = defectText(static_cast<Defect>(i));
+        const std::string cost = about.breaks ? propertyText(*about.breaks).title : "progress";
+        const std::string row = "| `" + std::string(about.name) + "` | " + about.title + " | " + cost + " |\n";
         EXPECT_NE(manual.find(row), std::string::npos) << row;
     }
 }
 
-TEST(Mistakes, EachRuleIsLeftOutByOneOrSaysWhyItCannotBe) {
+TEST(DefectTexts, EachRuleIsLeftOutByOneOrSaysWhyItCannotBe) {
     for (std::size_t i = 0; i < kRules; ++i) {
         const auto rule = static_cast<Rule>(i);
         EXPECT_NE(defectsAbout(rule).empty(), std::strlen(whyKept(rule)) == 0) << ruleText(rule).id;
     }
 }
 
-TEST(Mistakes, HaveNamesThatFilesCanTellApart) {
+TEST(DefectTexts, HaveNamesThatFilesCanTellApart) {
     std::set<std::string> names;
-    for (std::size_t i = 0; i < kMistakes; ++i)
-        EXPECT_TRUE(names.insert(mistakeAt(i).name).second) << mistakeAt(i).name;
+    for (std::size_t i = 0; i < kDefectTexts; ++i)
+        EXPECT_TRUE(names.insert(defectTextAt(i).name).second) << defectTextAt(i).name;
 }
 
 /// The mistake's scenario ends in the violation that the catalogue names, or in a cluster that makes no progress;
 /// either way, a final caption says why.
-TEST_P(EachMistake, CostsInItsScenarioWhatTheCatalogueSays) {
-    const Scenario scenario = scenarioOf(mistake());
+TEST_P(EachDefectText, CostsInItsScenarioWhatTheCatalogueSays) {
+    const Scenario scenario = scenarioOf(about());
     Timeline timeline(scenario.cluster);
     const RunResult result = run(scenario, timeline);
 
     ASSERT_EQ(result.status, RunStatus::good) << result.problems.front().message();
     timeline.conclude();
     const auto broken = timeline.history().safety().firstViolations(timeline.history().known());
-    if (mistake().breaks) {
+    if (about().breaks) {
         const bool isBroken = std::any_of(broken.begin(), broken.end(),
-                                          [this](const Violation& each) { return each.property == *mistake().breaks; });
+                                          [this](const Violation& each) { return each.property == *about().breaks; });
         EXPECT_TRUE(isBroken);
     } else {
         EXPECT_TRUE(broken.empty()) << broken.front().text.english();
@@ -88,7 +88,7 @@ TEST_P(EachMistake, CostsInItsScenarioWhatTheCatalogueSays) {
 
 /// The event in which the rule is skipped says so, and names the rule.
 TEST_P(EachDefectInItsRun, IsReportedWhereItIsMade) {
-    const Scenario scenario = scenarioOf(mistake());
+    const Scenario scenario = scenarioOf(about());
     Timeline timeline(scenario.cluster);
     run(scenario, timeline);
     bool isTold = false;
@@ -99,17 +99,17 @@ TEST_P(EachDefectInItsRun, IsReportedWhereItIsMade) {
     }
     // A rule that is left out before anything happens has no event of its own.
     static const std::set<std::string> kSilent{"forgetVote", "forgetTerm", "changeTooEarly", "changeTwice"};
-    EXPECT_NE(isTold, kSilent.contains(mistake().name));
+    EXPECT_NE(isTold, kSilent.contains(about().name));
 }
 
-INSTANTIATE_TEST_SUITE_P(Catalogue, EachMistake, testing::Range(std::size_t{0}, kMistakes),
-                         [](const auto& each) { return std::string(mistakeAt(each.param).name); });
+INSTANTIATE_TEST_SUITE_P(Catalogue, EachDefectText, testing::Range(std::size_t{0}, kDefectTexts),
+                         [](const auto& each) { return std::string(defectTextAt(each.param).name); });
 
 INSTANTIATE_TEST_SUITE_P(Catalogue, EachDefectInItsRun, testing::Range(std::size_t{0}, kDefects),
-                         [](const auto& each) { return std::string(mistakeAt(each.param).name); });
+                         [](const auto& each) { return std::string(defectTextAt(each.param).name); });
 
-TEST(Mistakes, ALeaderThatLeavesIsNotCalledTheOnlyVoter) {
-    const Scenario scenario = scenarioOf(mistakeOf(Defect::leaveAtOnce));
+TEST(DefectTexts, ALeaderThatLeavesIsNotCalledTheOnlyVoter) {
+    const Scenario scenario = scenarioOf(defectText(Defect::leaveAtOnce));
     Timeline timeline(scenario.cluster);
     run(scenario, timeline);
     for (EventIndex index = 0; index < timeline.history().known(); ++index)
@@ -119,7 +119,7 @@ TEST(Mistakes, ALeaderThatLeavesIsNotCalledTheOnlyVoter) {
                   std::string::npos);
 }
 
-TEST(Mistakes, CanBeMadeByOneServerAmongCorrectOnes) {
+TEST(DefectTexts, CanBeMadeByOneServerAmongCorrectOnes) {
     TestCluster cluster(manual(3));
     cluster.act(action::SetDefects{Defects(Defect::voteAgain), 2});
     EXPECT_TRUE(cluster->defects().empty());
@@ -139,7 +139,7 @@ TEST(Mistakes, CanBeMadeByOneServerAmongCorrectOnes) {
     EXPECT_TRUE(cluster->findHost(2)->server.defects().empty());
 }
 
-TEST(Mistakes, OfOneServerAreWrittenAndReadWithIt) {
+TEST(DefectTexts, OfOneServerAreWrittenAndReadWithIt) {
     Scenario scenario;
     scenario.cluster = ClusterConfiguration::ofSize(3, 1);
     scenario.cluster.servers[1].defects = Defects(Defect::leadOn);

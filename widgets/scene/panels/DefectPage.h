@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "widgets/scene/panels/RulePage.h"
 #include "widgets/scene/stage/Stage.h"
 
@@ -10,10 +10,10 @@
 /// The rules of the paper, arranged as in Figure 2, each with the classic mistakes that leave it out.
 namespace scene {
 
-struct MistakePageFrame {
+struct DefectPageFrame {
     /// The mistakes that at least one server currently makes.
     raft::Defects made;
-    /// The mistake that is explained, by its position; see `mistakeAt`.
+    /// The mistake that is explained, by its position; see `defectTextAt`.
     std::optional<std::size_t> chosen{};
     double textScale = 1;
     /// By defect: the length of its shortest known disaster, in words; empty if there is none.
@@ -21,7 +21,7 @@ struct MistakePageFrame {
     TextFilter filter{};
 };
 
-/// The picture, as tall as it needs to be at this width. Mistakes are hit-testable, as Subject::mistake.
-Picture mistakePage(const MistakePageFrame& frame, const Canvas& canvas);
+/// The picture, as tall as it needs to be at this width. Defects are hit-testable, as Subject::defect.
+Picture defectPage(const DefectPageFrame& frame, const Canvas& canvas);
 
 } // namespace scene

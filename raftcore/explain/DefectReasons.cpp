@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 #include "raftcore/explain/Reasons.h"
 
 // Words for servers that leave a rule out.
 
 namespace raft::explaining {
 
-static const Mistake& mistakeIn(const Values& values) { return mistakeOf(static_cast<Defect>(values[of::Why::cause])); }
+static const DefectText& defectIn(const Values& values) {
+    return defectText(static_cast<Defect>(values[of::Why::cause]));
+}
 
-static constexpr ReasonRow kMistakeRows[]{
-    {{Reason::ruleLeftOut, 30, [](const Values& values) -> Rules { return mistakeIn(values).rule; }},
+static constexpr ReasonRow kDefectRows[]{
+    {{Reason::ruleLeftOut, 30, [](const Values& values) -> Rules { return defectIn(values).rule; }},
      QT_TRANSLATE_NOOP("text", "%1 leaves a rule out here. %7"),
      QT_TRANSLATE_NOOP("text", "leaves a rule out"),
-     [](const Explainer&, const Values& values) { return asWords(mistakeIn(values).how); }},
+     [](const Explainer&, const Values& values) { return asWords(defectIn(values).how); }},
     {{Reason::ownEntriesDropped, 75, Rule::leaders2},
      ifDiffer<of::Range::first, of::Range::last>,
      {{QT_TRANSLATE_NOOP("text", "%1 deletes the entry at index %3 of its own log while it leads."),
@@ -21,7 +23,7 @@ static constexpr ReasonRow kMistakeRows[]{
        QT_TRANSLATE_NOOP("text", "deletes its entries %3 to %4")}}},
 };
 
-const std::span<const ReasonRow> mistakeReasons(kMistakeRows);
+const std::span<const ReasonRow> defectReasons(kDefectRows);
 
 const char* withoutReason(Reason reason) {
     switch (reason) {

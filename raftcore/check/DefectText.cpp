@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/check/Mistakes.h"
+#include "raftcore/check/DefectText.h"
 
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/simulation/actions/SettingActions.h"
@@ -12,7 +12,7 @@ namespace raft {
 
 namespace {
 
-constexpr std::array<Mistake, kMistakes> kCatalogue{{
+constexpr std::array<DefectText, kDefectTexts> kCatalogue{{
     {"ignorePrevLogTerm", "without-prev-log-term", Rule::appendEntriesReceiver2, Rule::appendEntriesReceiver2,
      Property::logMatching, QT_TRANSLATE_NOOP("text", "It checks that an entry is there, not its term"),
      QT_TRANSLATE_NOOP("text", "If it holds any entry just before the new ones, it appends them. It does not check "
@@ -273,9 +273,9 @@ constexpr std::array<Mistake, kMistakes> kCatalogue{{
 
 } // namespace
 
-const Mistake& mistakeOf(Defect defect) { return kCatalogue[static_cast<std::size_t>(defect)]; }
+const DefectText& defectText(Defect defect) { return kCatalogue[static_cast<std::size_t>(defect)]; }
 
-const Mistake& mistakeAt(std::size_t position) { return kCatalogue[position]; }
+const DefectText& defectTextAt(std::size_t position) { return kCatalogue[position]; }
 
 std::vector<Action> actionsOf(std::size_t position, ServerId server, const Cluster& cluster) {
     if (position < kDefects) {

@@ -9,12 +9,12 @@
 #include <optional>
 #include <vector>
 
-// What each classic mistake is, and what it costs, in everyday words.
+// What each defect is, and what it costs, in everyday words.
 
 namespace raft {
 
-/// The description of a mistake. Texts are templates for translation.
-struct Mistake {
+/// The description of a defect. Texts are templates for translation.
+struct DefectText {
     /// Its name in files: "forgetVote".
     const char* name;
     /// The shipped scenario that shows what it costs.
@@ -25,18 +25,18 @@ struct Mistake {
     /// The property that it violates; none if it only costs progress.
     std::optional<Property> breaks;
     /// What a careless server does, as one would say it: "A crash makes it forget its vote".
-    const char* mistake;
+    const char* title;
     /// How that comes about and where it leads, in a sentence or two.
     const char* how;
 };
 
-const Mistake& mistakeOf(Defect defect);
+const DefectText& defectText(Defect defect);
 
-/// The number of mistakes to explain: all defects, then careless settings, which are not defects.
-inline constexpr std::size_t kMistakes = kDefects + 3;
-/// The mistake at this position, below kMistakes.
-const Mistake& mistakeAt(std::size_t position);
-/// The actions that make one server commit this mistake from now on, or all servers if `server` is 0.
+/// The number of descriptions: those of all defects, then those of careless settings.
+inline constexpr std::size_t kDefectTexts = kDefects + 3;
+/// The description at this position, below kDefectTexts.
+const DefectText& defectTextAt(std::size_t position);
+/// The actions that give one server this defect or setting from now on, or all servers if `server` is 0.
 std::vector<Action> actionsOf(std::size_t position, ServerId server, const Cluster& cluster);
 
 /// Turns on the feature that a rule belongs to; while it is off, leaving the rule out changes nothing.
