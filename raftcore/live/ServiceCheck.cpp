@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/live/StepJudge.h"
 
+#include "raftcore/check/StepRules.h"
+
 #include <algorithm>
 
 // Checks what a server tells its service. For a lab, that is Start, GetState and applyCh, which need no names.
@@ -145,7 +147,7 @@ void StepJudge::followService() {
 
 /// A commitIndex may have been higher for a moment, so only an entry that no majority holds is proof.
 void StepJudge::checkAppliedEntry(Index index) {
-    if (2 * holdersOf({index, log_->termAt(index)}) > step_.cluster.hosts().size())
+    if (isMajority(holdersOf({index, log_->termAt(index)}), step_.cluster.hosts().size()))
         return;
     if (after_.commitIndex && index > std::max(*after_.commitIndex, step_.cluster.committed().lastIndex()) &&
         isInStep())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/live/StepCheck.h"
 
+#include "raftcore/check/StepRules.h"
 #include "raftcore/live/StepJudge.h"
 #include <algorithm>
 
@@ -30,7 +31,7 @@ std::optional<RuleViolation> StepJudge::judge() && {
     if (step_.isStart)
         checkStart();
     else if (after_.currentTerm && *after_.currentTerm < term())
-        report(Rule::allServers2, QT_TRANSLATE_NOOP("text", "%1 goes back from term %2 to term %3."),
+        report(ruleOfFallingTerm(false), QT_TRANSLATE_NOOP("text", "%1 goes back from term %2 to term %3."),
                {number(term()), number(*after_.currentTerm)});
     countVote();
     checkSnapshots();
@@ -66,7 +67,7 @@ void StepJudge::reportOldLeader(const Message& request) {
 void StepJudge::checkStart() {
     const Promises& promised = promises_;
     if (after_.currentTerm && !step_.output.isTermInferred && *after_.currentTerm < promised.term)
-        report(Rule::statePersistent,
+        report(ruleOfFallingTerm(true),
                QT_TRANSLATE_NOOP("text", "%1 comes back in term %2, after it has sent messages in term %3."),
                {number(*after_.currentTerm), number(promised.term)});
     const bool hadVote = promised.vote != 0 && before_.persistent.votedFor == promised.vote;
@@ -117,7 +118,7 @@ void StepJudge::noteVote(Term voteTerm, ServerId candidate) {
     const ServerId leader = step_.cluster.leader();
     const bool isBeaten = promises_.vote == step_.server && before_.role == Role::follower && leader != 0 &&
                           step_.cluster.server(leader).persistent.currentTerm == voteTerm;
-    if (voteTerm == promises_.voteTerm && promises_.vote != 0 && promises_.vote != candidate)
+    if (voteTerm == promises_.voteTerm && isSecondVote(promises_.vote, candidate))
         report(Rule::requestVoteReceiver2,
                QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3, in which it has voted for %4."),
                {nameOf(candidate), number(voteTerm), nameOf(promises_.vote)},
@@ -141,8 +142,17 @@ void StepJudge::checkVote(const SentMessage& letter, bool isAtOnce) {
         return;
     checkTerm(request);
     const Log& own = before_.persistent.log;
-    if (log_ && letter.log &&
-        std::pair(letter.log->lastTerm(), letter.log->lastIndex()) < std::pair(own.lastTerm(), own.lastIndex()))
+    const LogEnd ownEnd{own.lastIndex(), own.lastTerm()};
+    if (!log_ || !letter.log || !isLessUpToDate({letter.log->lastIndex(), letter.log->lastTerm()}, ownEnd))
+        return;
+    // A voter can only go by the request. Its index is not compared, since some programs send the length of the log.
+    const auto& asked = std::get<RequestVote>(request.body);
+    if (asked.lastLogTerm > letter.log->lastTerm() && !isLessUpToDate({asked.lastLogIndex, asked.lastLogTerm}, ownEnd))
+        report(Rule::electionRestriction,
+               QT_TRANSLATE_NOOP("text", "%2 gets the vote of %1 with a false request: it gives %3 as its lastLogTerm, "
+                                         "but its log ends in term %4."),
+               {nameOf(request.from), number(asked.lastLogTerm), number(letter.log->lastTerm())});
+    else
         report(Rule::electionRestriction,
                QT_TRANSLATE_NOOP("text", "%1 votes for %2, whose log ends at index %3 of term %4. Its own ends at "
                                          "index %5 of term %6."),
@@ -203,7 +213,7 @@ void StepJudge::checkRole() {
         return;
     const std::size_t all = step_.cluster.hosts().size();
     const std::size_t votes = 1 + (promises_.electionTerm == now ? promises_.voters.size() : 0);
-    if (2 * votes > all || !step_.traits.tellsVotes)
+    if (isMajority(votes, all) || !step_.traits.tellsVotes)
         return;
     if (before_.role == Role::leader)
         report(Rule::allServers2, QT_TRANSLATE_NOOP("text", "%1 enters term %2 and stays leader."), {number(now)});
@@ -271,11 +281,10 @@ void StepJudge::checkMajority(Index commit) {
     // A leader may write while it sends, unless the majority needs its own copy.
     if (2 * holders <= hosts.size() + 2 && commit >= promises_.acknowledged.index)
         promises_.acknowledged = {commit, entry};
-    if (2 * holders <= hosts.size())
+    if (!isMajority(holders, hosts.size()))
         report(Rule::leaders4, QT_TRANSLATE_NOOP("text", "%1 commits entry %2, which %3 of %4 servers hold."),
                {number(commit), number(holders), number(hosts.size())});
-    // §5.4.2: an entry that every server holds can never be replaced.
-    else if (entry < led && holders < hosts.size())
+    else if (isUnsafeCommit(entry, led, holders == hosts.size()))
         report(Rule::ownTermCommit,
                QT_TRANSLATE_NOOP("text", "%1 leads term %2 and commits entry %3, of term %4, by counting its copies."),
                {number(led), number(commit), number(entry)});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/trace/LogVerdict.h"
 
+#include "raftcore/check/StepRules.h"
 #include "raftcore/simulation/actions/GuestActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/trace/GuessedSteps.h"
@@ -20,11 +21,6 @@
 namespace raft {
 
 namespace {
-
-/// True if a log with this end is less up to date than another (§5.4.1).
-bool isOlder(const LogEnd& end, const LogEnd& other) {
-    return std::pair(end.term, end.index) < std::pair(other.term, other.index);
-}
 
 /// The names of a run's servers, by number; empty for an unused number.
 std::vector<std::string> namesByNumber(const LogRun& run) {
@@ -290,16 +286,12 @@ private:
         if (server.term && term < *server.term) {
             if (!isStartLine_ && isSameMoment(server.termStep))
                 return false;
-            const std::vector<std::string> values{names_[id_], number(term), number(*server.term),
-                                                  lineOf(server.termStep)};
-            if (isBack || (server.backStep && *server.backStep > server.termStep))
-                wrong(Rule::statePersistent,
-                      {QT_TRANSLATE_NOOP("text", "%1 comes back in term %2: it was in term %3 at line %4."), values},
-                      server.termStep);
-            else
-                wrong(Rule::allServers2,
-                      {QT_TRANSLATE_NOOP("text", "%1 goes back to term %2: it was in term %3 at line %4."), values},
-                      server.termStep);
+            const bool hasRestarted = isBack || (server.backStep && *server.backStep > server.termStep);
+            wrong(ruleOfFallingTerm(hasRestarted),
+                  {hasRestarted ? QT_TRANSLATE_NOOP("text", "%1 comes back in term %2: it was in term %3 at line %4.")
+                                : QT_TRANSLATE_NOOP("text", "%1 goes back to term %2: it was in term %3 at line %4."),
+                   {names_[id_], number(term), number(*server.term), lineOf(server.termStep)}},
+                  server.termStep);
         }
         isNewTerm_ = server.term != term;
         if (isNewTerm_)
@@ -395,7 +387,7 @@ private:
             if ((isSameLog || run_.candidateEnds.contains(step_)) &&
                 (observe(step_).what->follows & part::kVotedFor) == 0)
                 compareLogs(server, candidate);
-        } else if (known->second.candidate != candidate) {
+        } else if (isSecondVote(known->second.candidate, candidate)) {
             wrong(Rule::requestVoteReceiver2,
                   {QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3: it voted for %4 at line %5."),
                    {names_[id_], names_[candidate], number(term), names_[known->second.candidate],
@@ -414,7 +406,7 @@ private:
             return;
         const LogEnd own = voter.end();
         const LogEnd theirs = isSaid ? said->second : *other.campaign;
-        if ((own.term != 0 || own.index == 0) && (theirs.term != 0 || theirs.index == 0) && isOlder(theirs, own))
+        if ((own.term != 0 || own.index == 0) && (theirs.term != 0 || theirs.index == 0) && isLessUpToDate(theirs, own))
             wrong(
                 Rule::electionRestriction,
                 {QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3: the log of %2 ends at index %4 of term %5, its "
@@ -469,7 +461,7 @@ private:
             others += vote != server.votes.end() && vote->second.candidate != id_ && !vote->second.isAmbiguous ? 1 : 0;
         }
         const std::size_t all = run_.trace.cluster.servers.size();
-        if (others >= all - all / 2)
+        if (!isMajority(all - others, all))
             wrong(Rule::candidates2, {QT_TRANSLATE_NOOP("text", "%1 leads term %2: %3 of %4 servers voted for others."),
                                       {names_[id_], number(term), number(others), number(all)}});
     }
@@ -493,7 +485,8 @@ private:
             const Term term = server.log.at(commit).term;
             // A server that reports neither its term nor its role here may have stepped down since.
             const bool isLeaderSaid = said.currentTerm || said.role;
-            if (leadsOn && isLeaderSaid && isNews && term != 0 && term < server.led() && isLogOfTerm(server))
+            // A log may lack the lines of a server, so it never shows that all hold an entry.
+            if (leadsOn && isLeaderSaid && isNews && isUnsafeCommit(term, server.led(), false) && isLogOfTerm(server))
                 wrong(Rule::ownTermCommit,
                       {QT_TRANSLATE_NOOP("text", "%1 commits index %2: that is of term %3, and it leads term %4."),
                        {names_[id_], number(commit), number(term), number(*server.term)}});
