@@ -65,7 +65,7 @@ void calmCluster(SituationRunner& run) {
 /// A follower hears nothing but requests of an old term.
 template <typename Body>
 void oldRequests(SituationRunner& run) {
-    run.act(action::Timeout{run.settle().first});
+    run.campaign(run.settle().first);
     const Trio trio = run.settle();
     run.pass(kOneSecond / 10);
     run.act(action::Pause{trio.leader});
@@ -139,6 +139,7 @@ void slowService(SituationRunner& run) {
         run.submit(leader, 3);
         run.pass(2 * kSlowService);
     }
+    run.expect(run.now().leader() == leader);
 }
 
 void longLogsDiffer(SituationRunner& run) {

@@ -9,6 +9,8 @@
 
 namespace raft {
 
+static constexpr Time kLongestWait = 2'000'000;
+
 ServerSet SituationRunner::allBut(ServerId one, ServerId other) const {
     ServerSet rest;
     for (const ServerId id : all()) {
@@ -22,6 +24,11 @@ Trio SituationRunner::settle() {
     const ServerId leader = std::max<ServerId>(elect(all()), 1);
     const auto servers = static_cast<ServerId>(now().hosts().size());
     return {leader, leader % servers + 1, (leader + 1) % servers + 1};
+}
+
+void SituationRunner::campaign(ServerId id) {
+    const Term before = termOf(id);
+    expect(act(action::Timeout{id}) && wait([&] { return termOf(id) > before; }, kLongestWait));
 }
 
 void SituationRunner::isolate(ServerId id) {
@@ -56,7 +63,6 @@ void SituationRunner::commit(const ServerSet& group, int commands) {
 }
 
 std::uint64_t SituationRunner::await(MessageKind kind, ServerId from, ServerId to) {
-    constexpr Time kLongest = 2'000'000;
     const Time since = now().now();
     std::uint64_t found = 0;
     const auto isSent = [&] {
@@ -66,7 +72,7 @@ std::uint64_t SituationRunner::await(MessageKind kind, ServerId from, ServerId t
         }
         return found != 0;
     };
-    wait(isSent, kLongest);
+    wait(isSent, kLongestWait);
     return found;
 }
 

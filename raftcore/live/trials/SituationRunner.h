@@ -27,6 +27,8 @@ public:
 
     /// Waits for a leader of all servers.
     Trio settle();
+    /// Lets a server's election timer run out. Unless that brings a new term, the situation does not apply.
+    void campaign(ServerId id);
     /// Cuts one server off, and heals all other links.
     void isolate(ServerId id);
     void reboot(ServerId id);

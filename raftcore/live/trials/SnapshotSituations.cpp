@@ -72,6 +72,8 @@ void firstSnapshots(SituationRunner& run) {
 }
 
 void followerBehind(SituationRunner& run) {
+    bool isSnapshotSent = false;
+    run.watch([&](const Message& sent) { isSnapshotSent |= sent.kind() == MessageKind::installSnapshot; });
     for (int round = 0; round < 3; ++round) {
         const Trio trio = run.settle();
         const ServerId away = round == 1 ? trio.leader : trio.first;
@@ -82,6 +84,8 @@ void followerBehind(SituationRunner& run) {
         run.commit(run.allBut(away), 7);
         run.recover();
     }
+    run.watch({});
+    run.expect(isSnapshotSent);
 }
 
 void crashAfterInstalling(SituationRunner& run) {
@@ -130,7 +134,7 @@ void entriesAcrossSnapshot(SituationRunner& run) {
 
 void electionWithEmptyLogs(SituationRunner& run) {
     run.agree(run.all());
-    run.act(action::Timeout{run.settle().first});
+    run.campaign(run.settle().first);
     const Trio trio = leaveOneBehind(run);
     moveOn(run, trio, 2);
     run.isolate(trio.leader);
@@ -142,10 +146,10 @@ void electionWithEmptyLogs(SituationRunner& run) {
 /// The snapshot's last entry is of an earlier term than the server.
 void snapshotOfOldTerm(SituationRunner& run) {
     run.commit(run.all(), 2);
-    run.act(action::Timeout{run.settle().first});
+    run.campaign(run.settle().first);
     const Trio trio = run.settle();
     compact(run, run.all());
-    run.act(action::Timeout{trio.first});
+    run.campaign(trio.first);
 }
 
 void twoCrashes(SituationRunner& run) {

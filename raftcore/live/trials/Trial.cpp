@@ -51,19 +51,27 @@ ClusterConfiguration arranged(ClusterConfiguration cluster, LabPart part, Term f
     return cluster;
 }
 
-/// True if correct servers get as far as this step. The scenario of a mistake can have steps that only the mistake
-/// allows.
-bool isPossibleInRaft(const Scenario& scenario, std::size_t step) {
+/// The leader of correct servers at each action of a scenario; 0 where they have none. The list ends at the first
+/// action that only the scenario's defect allows.
+std::vector<ServerId> intendedLeaders(const Scenario& scenario) {
     Scenario correct;
     correct.cluster = scenario.cluster;
     correct.cluster.defects = {};
     for (StartingServer& server : correct.cluster.servers)
         server.defects.reset();
-    for (std::size_t i = 0; i <= step; ++i)
-        correct.branches.front().steps.push_back(scenario.branches.front().steps[i]);
+    // What follows the last action can wait in vain for the defect's disaster.
+    std::vector<ScenarioStep>& steps = correct.branches.front().steps = scenario.branches.front().steps;
+    while (!steps.empty() && !std::holds_alternative<Action>(steps.back().what))
+        steps.pop_back();
     Timeline timeline(correct.cluster);
-    const RunResult result = run(correct, timeline, WhenRefuted::keepRunning);
-    return result.isWhole && result.status <= RunStatus::refuted && result.leftOut == 0;
+    run(correct, timeline, WhenRefuted::keepRunning);
+    std::vector<ServerId> leaders;
+    TimelineCursor cursor(timeline);
+    for (const PlacedAction& placed : timeline.history().actions()) {
+        cursor.seek(kMainBranch, placed.event);
+        leaders.push_back(cursor.cluster().leader());
+    }
+    return leaders;
 }
 
 class Play {
@@ -91,18 +99,19 @@ public:
             if (server.stopped)
                 runner_.act(action::Stop{server.id});
         }
-        const std::vector<ScenarioStep>& steps = scenario_.branches.front().steps;
-        std::size_t firstSkipped = steps.size();
-        for (std::size_t i = 0; i < steps.size(); ++i) {
-            std::visit([this](const auto& placement) { reach(placement); }, steps[i].placement);
-            if (const auto* action = std::get_if<Action>(&steps[i].what)) {
-                const bool isItsMoment = hasCome(steps[i].placement);
-                if (!runner_.act(*action) || !isItsMoment)
-                    firstSkipped = std::min(firstSkipped, i);
-                since_ = {kMainBranch, now().eventCount(), now().now()};
-            }
+        const std::vector<ServerId> leaders = intendedLeaders(scenario_);
+        auto leader = leaders.begin();
+        for (const ScenarioStep& step : scenario_.branches.front().steps) {
+            std::visit([this](const auto& placement) { reach(placement); }, step.placement);
+            const auto* action = std::get_if<Action>(&step.what);
+            if (!action)
+                continue;
+            const bool isInRaft = leader != leaders.end();
+            const bool isItsMoment = isInRaft && isLedBy(*leader++) && hasCome(step.placement);
+            const bool isTaken = runner_.act(*action);
+            runner_.expect(!isInRaft || (isItsMoment && isTaken));
+            since_ = {kMainBranch, now().eventCount(), now().now()};
         }
-        runner_.expect(firstSkipped == steps.size() || !isPossibleInRaft(scenario_, firstSkipped));
         reach(placement::When{condition::Quiet(), {}});
         runner_.conclude();
         return runner_.finish();
@@ -132,6 +141,9 @@ private:
                std::all_of(now().hosts().begin(), now().hosts().end(),
                            [](const Host& host) { return host.server.state().persistent.currentTerm == 0; });
     }
+
+    /// Actions name servers by number, so they mean something else under a different leader.
+    [[nodiscard]] bool isLedBy(ServerId intended) const { return intended == 0 || now().leader() == intended; }
 
     /// False if the wait for a condition was in vain. Time always passes, and some servers are never quiet.
     [[nodiscard]] bool hasCome(const Placement& place) const {

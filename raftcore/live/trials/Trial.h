@@ -7,8 +7,8 @@
 
 // Puts the user's own servers into a situation, and checks that they behave as Raft requires.
 //
-// A scenario's expectations describe our servers, so they are ignored. Its actions only serve to provoke mistakes: one
-// that is impossible because these servers behaved differently is skipped, and the trial can then fail, but not pass.
+// A scenario's expectations describe our servers, so they are ignored. Its actions only serve to provoke mistakes. If
+// one is impossible, or meets a different leader than with correct servers, the trial can still fail, but not pass.
 
 namespace raft {
 

@@ -103,6 +103,21 @@ TEST_F(Outcomes, ASituationThatTookADifferentCourseHasNotPassed) {
     EXPECT_NE(trial.reason.find("different course"), std::string::npos) << trial.reason;
 }
 
+TEST_F(Outcomes, AScenarioThatMeetsADifferentLeaderHasNotPassed) {
+    // Each action is possible whoever leads, but the crash is meant for the leader.
+    const Scenario scenario = readScenario(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3},
+        "actions": [{"do": "timeout", "server": 1}, {"at": 2000, "do": "stop", "server": 1}]})")
+                                  .value();
+    EXPECT_EQ(tryScenario(setting(), "crash", scenario).outcome, TrialOutcome::passed);
+    beforeReport("raft.outbox[:] = [m for m in raft.outbox if (raft.me, m['type']) != (0, 'RequestVote')]");
+    EXPECT_EQ(tryScenario(setting(), "crash", scenario).outcome, TrialOutcome::notApplicable);
+}
+
+TEST_F(Outcomes, AFalseRequestIsNotBlamedOnTheVoter) {
+    beforeReport("[m.update(lastLogTerm=m['term']) for m in raft.outbox if m['type'] == 'RequestVote']");
+    expectFailure(situation("without-the-log-comparison"), "with a false request");
+}
+
 TEST_F(Outcomes, CompactingAtOnceIsNoMistake) {
     beforeReport("state.update(log=state['log'][raft.last_applied:], lastIncludedIndex=raft.last_applied)");
     EXPECT_EQ(tryOwnSituation(setting(), "behind-the-snapshot").outcome, TrialOutcome::passed);
