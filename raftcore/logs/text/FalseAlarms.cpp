@@ -270,8 +270,6 @@ private:
                                         vote->clue->excuses.has(Excuse::lateLine) || !vote->clue->isMapped);
         }
         if (line.kind == LineKind::start) {
-            if (line.votedFor == "" && !line.clue->isMapped)
-                line.votedFor.reset();
             server.afterCommitted = server.isStarting ? server.afterCommitted : 0;
             if (hasNamesakes_ || line.clue->excuses.has(Excuse::guessedWho))
                 line.state.role = Role::follower;
@@ -443,7 +441,7 @@ private:
         if (isHeld && term && !isCampaigning(*line.votedFor, *term))
             line.clue->guessed |= part::kVotedFor;
         if (line.votedFor->empty()) {
-            if (!line.clue->isMapped && (line.kind != LineKind::start || hasNamesakes_))
+            if (!line.clue->isMapped)
                 line.votedFor.reset();
         } else if (!term || (isStale && line.kind != LineKind::start)) {
             if (!line.clue->isExact && server.termLine)

@@ -221,7 +221,7 @@ private:
             if (before(what).is("term") || (isTerm(before(what)) && before(what).depth <= messageDepth_ && mayChange) ||
                 (before(what).is("#") && changes_ == Use::newTerm))
                 return changes_ = Use::newTerm, take(isFrom ? Use::none : Use::newTerm, 0);
-            if ((before(what).is("commit") && !before(what + 1).isAmong(" maybe not old ")) ||
+            if (before(what).is("commit") ||
                 (before(what).is("#") && (changes_ == Use::commit || before(what).use == Use::commit)))
                 return changes_ = Use::commit, take(isFrom ? Use::none : Use::commit, 0);
             if (before(what).is("role") || before(what).use == Use::role ||
@@ -238,7 +238,7 @@ private:
             return take(isForeign ? Use::none : Use::role, 0);
         const bool isCommitted = label.is("index") && before(skipping(places + 1, " to ")).is("commit");
         if (label.is("commit") || isCommitted || lowerCase(std::string(label.text)) == "ci")
-            return take(isForeign || (label.is("_") && !hasBefore("commit")) ? Use::none : Use::commit, places);
+            return take(isForeign ? Use::none : Use::commit, places);
         if (label.is("index") && columnOf(label) != habits_.serverColumn)
             return take(Use::index, 0), noteColumn(label, places, LineValue::Kind::number), true;
         const bool isHeld =

@@ -45,6 +45,8 @@ TEST(Guesses, ANumberThatTheRestContradictsIsLeftOut) {
     EXPECT_EQ(committed("S0 committed: ", {1, 2, 5}), 5U);
     EXPECT_FALSE(committed("S0 committed: ", {4001, 4002}));
     EXPECT_FALSE(committed("S0 committed: ", {52, 7, 88, 13}));
+    EXPECT_EQ(committed("S0 term=1 ci=", {1, 2, 5}), 5U);
+    EXPECT_FALSE(committed("S0 term=1 ci=", {52, 7, 88, 13}));
     EXPECT_EQ(committed("S0 commitIndex: ", {4001, 4002}), 4002U);
 }
 
