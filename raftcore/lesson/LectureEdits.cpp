@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/lesson/LectureEdits.h"
 
+#include "raftcore/lesson/MarkupMerge.h"
 #include "raftcore/values/Letters.h"
 
 #include <algorithm>
@@ -21,13 +22,21 @@ LessonStep& stepAt(LessonPart& part, EventIndex events) {
     return *part.steps.insert(place, {placement::AtEvent{events, {}}});
 }
 
+/// A typed line, with the bold words and the code of the text that it replaces.
+static std::string withMarkupOf(const std::string& old, std::string_view typed) {
+    const std::string plain = literalLine(typed);
+    const std::string before = literalLine(withoutMarkup(old));
+    const std::string merged = old == before ? plain : withSameChange(old, before, plain);
+    return withoutMarkup(merged) == withoutMarkup(plain) ? merged : plain;
+}
+
 std::string captionOf(const LessonStep& step) { return withoutMarkup(partsOf(step).before); }
 
 void setCaption(LessonStep& step, const std::string& caption) {
     if (caption == captionOf(step))
         return;
     const std::string rest(trimmed(std::string_view(step.text).substr(partsOf(step).before.size())));
-    step.text = trimmed(literalLine(caption) + " " + rest);
+    step.text = trimmed(withMarkupOf(partsOf(step).before, caption) + " " + rest);
 }
 
 void followChangedRun(LessonPart& part, EventIndex shared, const Timeline& timeline) {
@@ -68,7 +77,9 @@ void setLines(TextSlide& slide, std::string_view lines) {
         const auto same = std::find_if(before.begin(), before.end(),
                                        [line](const std::string& each) { return plainPoint(each) == line; });
         const std::size_t marker = markerLength(line);
-        const std::string words = literalLine(line.substr(marker));
+        const auto old = typed.size() == before.size() ? slide.paragraphs.size() : likelyOriginal(before, line);
+        const std::string words =
+            withMarkupOf(old ? before[*old].substr(markerLength(before[*old])) : "", line.substr(marker));
         const bool wasProse = typed.size() == before.size() && markerLength(before[slide.paragraphs.size()]) == 0;
         if (same != before.end())
             slide.paragraphs.push_back(*same);

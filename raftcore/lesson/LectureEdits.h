@@ -20,7 +20,7 @@ void followChangedRun(LessonPart& part, EventIndex shared, const Timeline& timel
 
 /// A line for each paragraph, without the dashes of points.
 std::string linesOf(const TextSlide& slide);
-/// The opposite. A line that has not changed keeps its markup, and a new one is a point.
+/// The opposite. Words that have not changed keep their markup, and a new line is a point.
 void setLines(TextSlide& slide, std::string_view lines);
 
 } // namespace raft

@@ -4,11 +4,14 @@
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/files/lessons/LectureSource.h"
+#include "raftcore/files/lessons/MarkdownBlocks.h"
+#include "raftcore/lesson/MarkupMerge.h"
 #include "raftcore/values/Letters.h"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <functional>
 
 // A lecture's file is its author's. So saving edits the lines of that file, and moves examples as whole ranges of
 // lines.
@@ -22,15 +25,20 @@ std::string headingLine(unsigned level, const std::string& title) {
     return std::string(level, '#') + " " + literalLine(headingOf(title)) + "\n";
 }
 
-std::string writtenParagraphs(const std::vector<std::string>& paragraphs) {
+std::string writtenParagraph(const std::string& paragraph) {
+    const std::size_t marker = markerLength(paragraph);
+    return paragraph.substr(0, marker) + asParagraph(paragraph.substr(marker));
+}
+
+std::string writtenParagraphs(const std::vector<std::string>& paragraphs,
+                              const std::function<std::string(const std::string&)>& write = writtenParagraph) {
     std::string text;
     bool followsPoint = false;
     for (const std::string& each : paragraphs) {
         const bool isPoint = each.starts_with("- ");
         if (std::exchange(followsPoint, isPoint) && isPoint)
             text.pop_back();
-        const std::size_t marker = markerLength(each);
-        text += each.substr(0, marker) + asParagraph(each.substr(marker)) + "\n\n";
+        text += write(each) + "\n\n";
     }
     return text;
 }
@@ -190,11 +198,10 @@ private:
         text_ += lines_.text(range);
     }
 
-    /// A line such as "[paper]: https://…" serves the whole file, so it outlives its section.
+    /// They outlive their section.
     void addLinkDefinitions(LineRange removed) {
         for (std::size_t number = removed.first; number <= removed.last; ++number) {
-            const std::string_view line = lines_.line(number);
-            if (line.starts_with('[') && line.substr(std::min(line.find(']'), line.size())).starts_with("]: "))
+            if (isLinkDefinition(lines_.line(number)))
                 addLines({number, number});
         }
     }
@@ -326,12 +333,23 @@ private:
     /// The paragraphs before and after the change keep their lines.
     void editParagraphs(const TextSection& section, const std::vector<std::string>& after) {
         const std::vector<std::string>& before = section.slide.paragraphs;
+        if (before == after)
+            return;
+        const EditedLines file = lines_;
+        const auto write = [&](const std::string& paragraph) {
+            const std::optional<std::size_t> i = likelyOriginal(before, paragraph);
+            return i ? editedBlock(file, section.paragraphs[*i], writtenParagraph(before[*i]),
+                                   writtenParagraph(paragraph))
+                     : writtenParagraph(paragraph);
+        };
         if (before.size() == after.size()) {
             for (std::size_t i = 0; i < before.size(); ++i) {
                 const bool staysPoint = markerLength(before[i]) > 0 && before[i][0] == after[i][0];
+                const std::string_view line = file.line(section.paragraphs[i].first);
+                const std::string indent(line.substr(0, line.find_first_not_of(" \t")));
                 if (before[i] != after[i])
-                    lines_.replace(section.paragraphs[i],
-                                   staysPoint ? after[i] + "\n" : "\n" + writtenParagraphs({after[i]}));
+                    lines_.replace(section.paragraphs[i], staysPoint ? indent + write(after[i]) + "\n"
+                                                                     : "\n" + writtenParagraphs({after[i]}, write));
             }
             return;
         }
@@ -346,7 +364,7 @@ private:
         const LineRange heading = section.lines.heading;
         lines_.insertAfter(first > 0 ? section.paragraphs[first - 1].last
                                      : heading.last + (isUnderlined(heading) ? 1 : 0),
-                           "\n" + writtenParagraphs({added, addedEnd.base()}));
+                           "\n" + writtenParagraphs({added, addedEnd.base()}, write));
     }
 
     void editPicture(const TextSection& section, const std::string& picture) {

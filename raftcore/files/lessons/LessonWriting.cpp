@@ -2,6 +2,7 @@
 #include "raftcore/files/ScenarioFileParts.h"
 #include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/files/lessons/LessonSteps.h"
+#include "raftcore/files/lessons/MarkdownBlocks.h"
 #include "raftcore/values/Letters.h"
 
 // Writes lessons as Markdown that formatters leave alone: an empty line stands before each list and each block of code.
@@ -133,7 +134,8 @@ public:
         };
         const std::string line(lines_.line(first()));
         if (writtenHead(before) != writtenHead(after))
-            replace(0, beginOf(0), numberedStep(to, writtenHead(after)));
+            replace(0, beginOf(0),
+                    editedHead(numberedStep(from, writtenHead(before)), numberedStep(to, writtenHead(after))));
         else if (from != to && leadingNumber(line) == from + 1)
             lines_.replace({first(), first()}, number(to + 1) + line.substr(number(from + 1).size()) + "\n");
         for (std::size_t i = 0; i < std::max(before.questions.size(), after.questions.size()); ++i) {
@@ -149,6 +151,13 @@ public:
     }
 
 private:
+    /// The first line of a head has the step's text.
+    [[nodiscard]] std::string editedHead(const std::string& before, const std::string& after) const {
+        const std::size_t end = after.find('\n');
+        return editedBlock(lines_, blocks_.front(), before.substr(0, before.find('\n')), after.substr(0, end)) +
+               after.substr(end);
+    }
+
     static std::string questionOf(const LessonStep& step, std::size_t position) {
         std::string text;
         if (position < step.questions.size())

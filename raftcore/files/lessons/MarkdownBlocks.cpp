@@ -2,6 +2,7 @@
 #include "raftcore/files/lessons/MarkdownBlocks.h"
 
 #include "raftcore/files/lessons/LessonSpelling.h"
+#include "raftcore/lesson/MarkupMerge.h"
 #include "raftcore/values/Letters.h"
 
 namespace raft {
@@ -182,6 +183,31 @@ std::vector<MarkdownBlock> withStepsApart(std::vector<MarkdownBlock> blocks) {
             pieces.push_back(std::move(block));
     }
     return pieces;
+}
+
+bool isLinkDefinition(std::string_view line) {
+    return line.starts_with('[') && line.substr(std::min(line.find(']'), line.size())).starts_with("]: ");
+}
+
+std::string editedBlock(const EditedLines& file, LineRange block, const std::string& before, const std::string& after) {
+    std::string source;
+    std::string definitions = "\n\n";
+    for (std::size_t number = 1; number <= file.count(); ++number) {
+        if (number >= block.first && number <= block.last)
+            source.append(source.empty() ? "" : "\n").append(file.line(number));
+        else if (isLinkDefinition(file.line(number)))
+            definitions.append(file.line(number)).append("\n");
+    }
+    const auto readingOf = [&definitions](const std::string& text) {
+        std::vector<std::pair<MarkdownBlock::Kind, std::string>> reading;
+        for (MarkdownBlock& each : markdownBlocks(text + definitions)) {
+            replaceAll(each.text, "\n", " ");
+            reading.emplace_back(each.kind, std::move(each.text));
+        }
+        return reading;
+    };
+    const std::string merged = withSameChange(trimmed(source), before, after);
+    return readingOf(merged) == readingOf(after) ? merged : after;
 }
 
 } // namespace raft

@@ -40,6 +40,13 @@ std::vector<MarkdownBlock> markdownBlocks(std::string_view text);
 /// The same for the plain Markdown that the program writes, and that the manual shows.
 std::vector<MarkdownBlock> plainBlocks(std::string_view text);
 
+/// The new text for a block of a file that was read as `before`, and is to be read as `after`. It keeps the links,
+/// emphasis and line breaks of the file where it can. None of the three ends with a line feed.
+std::string editedBlock(const EditedLines& file, LineRange block, const std::string& before, const std::string& after);
+
+/// Whether a line is like "[paper]: https://…", which serves the whole file.
+bool isLinkDefinition(std::string_view line);
+
 /// Whether a line is meant to be "Scenario **`name`** (seed 7)", even if it is mistyped.
 bool looksLikeScenario(std::string_view line);
 /// Whether a line is meant to be a step, with or without its number.

@@ -70,6 +70,42 @@ TEST(LectureFiles, AChangeTouchesOnlyItsOwnBytes) {
     EXPECT_EQ(writeLecture(lecture).value(), withChange(wanted, "section 6", "section 7"));
 }
 
+TEST(LectureFiles, AnEditedLineKeepsItsLinksAndEmphasis) {
+    const std::string text = "# Week 3\n\n## Homework\n\n"
+                             "* By **Friday**, read [the paper](https://example.org/a.pdf).\n"
+                             "  * _Hint_: see [the notes][n] and `commitIndex`\n    once more.\n\n"
+                             "## Figure 8\n\nScenario **`figure-8`** (seed 7)\n\n"
+                             "## Run\n\nScenario **`leader-crash`** (seed 7)\n\n"
+                             "1. `{\"event\":1}` [] A **candidate**, as in [Figure 4](f.png).\n\n[n]: notes.html\n";
+    for (const auto& [from, to] : {std::pair("Friday", "Monday"),
+                                   {"read", "please skim"},
+                                   {"once", "twice"},
+                                   {"the paper", "this book"},
+                                   {"as in", "like"}}) {
+        Lecture lecture = lectureIn(text);
+        TextSlide& slide = lecture.examples.at(0).slide.value();
+        LessonStep& step = lecture.examples.at(2).lesson.parts.at(0).steps.at(0);
+        std::string lines = linesOf(slide);
+        std::string caption = captionOf(step);
+        replaceAll(lines, from, to);
+        replaceAll(caption, from, to);
+        setLines(slide, lines);
+        setCaption(step, caption);
+        EXPECT_EQ(writeLecture(lecture).value(), withChange(text, from, to));
+
+        setLines(slide, "First\n" + lines + "!");
+        for (const char* markup : {"day**", "](https://example.org/a.pdf).", "_Hint_", "[the notes][n]"})
+            EXPECT_NE(writeLecture(lecture).value().find(markup), std::string::npos) << markup;
+    }
+}
+
+TEST(LectureFiles, MarkupGoesWithTheLastOfItsWords) {
+    Lecture lecture = lectureIn(
+        "# A\n\n<!-- Raftarium lecture -->\n\n## B\n\n- Read *all* of [this](a) by **noon** with [care](b).\n");
+    setLines(lecture.examples.at(0).slide.value(), "Read of by with care.");
+    EXPECT_TRUE(writeLecture(lecture).value().ends_with("\n- Read of by with [care](b).\n")) << *writeLecture(lecture);
+}
+
 TEST(LectureFiles, CaptionsOfAnOlderVersionAreStillCaptions) {
     std::string text = withChange(lectureText("a466eb1.md"), "\"S3 times out", "\"`S3` _times_ *out*");
     text = withChange(text, "[] S3 times out", "[] ˋS3ˋ _times_ ∗out∗");
