@@ -75,8 +75,7 @@ Expected<void> setFeatures(raft::Options& options, const Given& given) {
         if (set)
             continue;
         const std::string name = text.substr(0, text.find('='));
-        const std::string guess =
-            nearestName(name, systemNames(QString::fromStdString(raft::optionNames()).split(QStringLiteral(", "))));
+        const std::string guess = nearestName(name, raft::optionNames());
         return failure("--option " + text,
                        raft::Text("%1", {set.error().problem.english() + didYouMean(guess == name ? "" : guess)}),
                        set.error().allowed);
@@ -419,7 +418,7 @@ private:
 Expected<Command> helpOn(const QString& name) {
     if (name.isEmpty() || name == u"help" || name == u"--help")
         return ShowText{helpText()};
-    const std::vector<std::string> names = commandNames();
+    const std::vector<std::string> names = helpTopics();
     const auto found = std::ranges::find(names, name.toStdString());
     if (found == names.end())
         return refuse(quoted(name), "there is no such command" + didYouMean(nearestName(name.toStdString(), names)),
@@ -438,9 +437,7 @@ Expected<Command> parseCommandLine(const QStringList& arguments) {
     if (first == u"help")
         return helpOn(arguments.value(1));
     if (!first.startsWith(u'-') && !QFileInfo::exists(first) && shippedInPlaceOf(first).isEmpty()) {
-        // The window has no command, and "help" is not in the table.
-        std::vector<std::string> names = commandNames();
-        names.front() = "help";
+        const std::vector<std::string> names = commandNames();
         if (const std::string guess = nearestName(first.toStdString(), names); !guess.empty() && !first.contains(u'.'))
             return refuse(quoted(first), "there is no such command" + didYouMean(guess),
                           raft::listOf(names) + ", or a file");

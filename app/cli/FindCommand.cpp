@@ -39,9 +39,11 @@ int printHits(const FindArguments& arguments, int& argc, char** argv) {
                                 {QStringLiteral("name"), QString::fromStdString(entry->name)},
                                 {QStringLiteral("label"), QString::fromStdString(label)},
                                 {QStringLiteral("text"), QString::fromStdString(entry->text)}});
-        if (!arguments.asJson)
-            printLine(entry->title + " [" + label + (entry->name.empty() ? "" : " · " + entry->name) + "]\n    " +
-                      entry->text);
+        if (arguments.asJson)
+            continue;
+        printLine(entry->title + " [" + label + (entry->name.empty() ? "" : " · " + entry->name) + "]");
+        if (!entry->text.empty())
+            printLine("    " + entry->text);
     }
     if (arguments.asJson)
         printJson({{QStringLiteral("hits"), hits}});

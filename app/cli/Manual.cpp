@@ -72,10 +72,7 @@ std::string helpText(const CommandForm& command) {
     for (const Option& option : optionsInto(unused)) {
         if (!accepts(command.mode, option) || option.group == kProgram)
             continue;
-        // The other headings only say which commands take an option.
-        const bool hasOwn = option.group == kCluster || option.group == kLoad || option.group == kWritten ||
-                            (command.mode == Mode::simulate && option.group != kRun);
-        if (const char* now = hasOwn ? headingOf(option.group) : "Options:"; std::exchange(heading, now) != now)
+        if (const char* now = headingOf(option.group, command.mode); std::exchange(heading, now) != now)
             text += "\n" + heading + "\n";
         const bool isPlainJson = option.group == kOutput && command.mode != Mode::simulate;
         text += wrapped("  " + dashed(option.name) + " " + option.placeholder, kMeaningColumn,
@@ -196,12 +193,9 @@ std::string bashCompletion() {
     Given unused;
     const std::vector<Option> options = optionsInto(unused);
     std::string script = kCompletionBegin;
-    std::vector<std::string> names;
-    for (const CommandForm& command : commandForms().subspan(1)) {
-        names.emplace_back(command.name);
-        script += "    " + names.back() + ")\n" + commandBranch(command, options);
-    }
-    return script + "    *)\n        ((COMP_CWORD > 1)) || names='help " + raft::listOf(names, " ") + "'\n" +
+    for (const CommandForm& command : commandForms().subspan(1))
+        script += std::string("    ") + command.name + ")\n" + commandBranch(command, options);
+    return script + "    *)\n        ((COMP_CWORD > 1)) || names='" + raft::listOf(commandNames(), " ") + "'\n" +
            commandBranch(commandForms().front(), options) + kCompletionEnd;
 }
 

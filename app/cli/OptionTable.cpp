@@ -96,12 +96,15 @@ static constexpr std::array<CommandForm, 10> kCommands{{
 
 std::span<const CommandForm> commandForms() { return kCommands; }
 
-std::vector<std::string> commandNames() {
-    std::vector<std::string> names{"window"};
+static std::vector<std::string> withCommands(std::vector<std::string> names) {
     for (const CommandForm& command : commandForms().subspan(1))
         names.emplace_back(command.name);
     return names;
 }
+
+std::vector<std::string> commandNames() { return withCommands({"help"}); }
+
+std::vector<std::string> helpTopics() { return withCommands({"window"}); }
 
 static constexpr const char* kHeadings[] = {
     "A new cluster, if no file is given:",
@@ -119,6 +122,13 @@ static constexpr const char* kHeadings[] = {
 };
 
 const char* headingOf(Group group) { return kHeadings[group]; }
+
+const char* headingOf(Group group, Mode mode) {
+    // The other headings only say which commands take an option.
+    const bool hasOwn =
+        group == kCluster || group == kLoad || group == kWritten || (mode == Mode::simulate && group != kRun);
+    return hasOwn ? headingOf(group) : "Options:";
+}
 
 bool accepts(Mode mode, const Option& option) {
     switch (option.group) {
@@ -165,8 +175,8 @@ static Value featureInto(std::vector<std::string>& features) {
                       features.push_back(text);
                       return true;
                   }};
-    for (const QString& name : QString::fromStdString(raft::optionNames()).split(QStringLiteral(", ")))
-        feature.choices.push_back(takesValue(name.toStdString()) ? name.toStdString() + '=' : name.toStdString());
+    for (const std::string& name : raft::optionNames())
+        feature.choices.push_back(takesValue(name) ? name + '=' : name);
     return feature;
 }
 

@@ -38,6 +38,8 @@ struct CommandForm {
 std::span<const CommandForm> commandForms();
 
 /// The names that `raftarium help` takes, in the same order.
+std::vector<std::string> helpTopics();
+/// The words that are commands when they come first.
 std::vector<std::string> commandNames();
 
 /// The parsed values of the options, before they are combined.
@@ -68,7 +70,9 @@ std::vector<Option> optionsInto(Given& to);
 /// Whether an option is allowed in this mode.
 bool accepts(Mode mode, const Option& option);
 
+/// In the list of all options, and in the help for one command.
 const char* headingOf(Group group);
+const char* headingOf(Group group, Mode mode);
 
 /// The option as it is typed: "-n", "--seed".
 std::string dashed(const std::string& name);

@@ -10,13 +10,6 @@ namespace raft {
 
 namespace {
 
-std::vector<const char*> names() {
-    std::vector<const char*> all;
-    const Options options;
-    forEachOption(options, options, [&all](const char* name, const auto&...) { all.push_back(name); });
-    return all;
-}
-
 /// The value that the option would have in a file: true when none is given, and an object for snapshots that are on.
 Json valueOf(const std::string& name, const std::string& text) {
     const Json value = Json::parse(text.empty() ? "true" : text, nullptr, false);
@@ -27,15 +20,20 @@ Json valueOf(const std::string& name, const std::string& text) {
 
 } // namespace
 
-std::string optionNames() { return listOf(names()); }
+std::vector<std::string> optionNames() {
+    std::vector<std::string> all;
+    const Options options;
+    forEachOption(options, options, [&all](const char* name, const auto&...) { all.emplace_back(name); });
+    return all;
+}
 
 Expected<void> setOption(Options& options, const std::string& text) {
     const std::size_t equals = text.find('=');
     const std::string name = text.substr(0, equals);
-    const std::vector<const char*> all = names();
+    const std::vector<std::string> all = optionNames();
     if (std::find(all.begin(), all.end(), name) == all.end()) {
         return failure("option", {QT_TRANSLATE_NOOP("text", "there is no option \"%1\""), {name}},
-                       {QT_TRANSLATE_NOOP("text", "allowed: %1"), {optionNames()}});
+                       {QT_TRANSLATE_NOOP("text", "allowed: %1"), {listOf(all)}});
     }
     const Json json{{name, valueOf(name, equals == std::string::npos ? "" : text.substr(equals + 1))}};
     Findings findings;

@@ -5,6 +5,7 @@
 #include "raftcore/values/Error.h"
 
 #include <string>
+#include <vector>
 
 // Reads a protocol option as the user writes it on a command line.
 
@@ -13,7 +14,7 @@ namespace raft {
 /// Sets one option from `text`: a name, which switches the option on, or "NAME=VALUE" with the value as in a file.
 /// Errors say what is allowed. Does not check whether the options fit together (`validate` does).
 Expected<void> setOption(Options& options, const std::string& text);
-/// The names of all options as used in files: "noOp, acceleratedBackoff, …".
-std::string optionNames();
+/// The names of all options as used in files.
+std::vector<std::string> optionNames();
 
 } // namespace raft

@@ -105,8 +105,17 @@ TEST(CommandLine, OptionsThatNeedOthersSaySo) {
     EXPECT_EQ(run("simulate --quiet --option leaseReads --option checkQuorum --option leaderStickiness").status, 0);
 }
 
-TEST(CommandLine, RefusesBadArgumentsOnOneLineThatNamesThemAndWhatIsAllowed) {
-    const std::pair<const char*, const char*> rows[] = {
+void expectErrors(std::initializer_list<std::pair<const char*, const char*>> rows) {
+    for (const auto& [arguments, error] : rows) {
+        const ProcessResult ran = run(arguments);
+        EXPECT_EQ(ran.status, 2) << arguments;
+        EXPECT_EQ(ran.errors.toStdString(), error);
+        EXPECT_EQ(ran.results.toStdString(), "") << arguments;
+    }
+}
+
+TEST(CommandLine, RefusesBadValuesAndSaysWhatIsAllowed) {
+    expectErrors({
         {"-n 0", "raftarium: -n: \"0\"; allowed: a whole number from 1 to 101\n"},
         {"-n 102", "raftarium: -n: \"102\"; allowed: a whole number from 1 to 101\n"},
         {"simulate -n three", "raftarium: -n: \"three\"; allowed: a whole number from 1 to 101\n"},
@@ -136,6 +145,11 @@ TEST(CommandLine, RefusesBadArgumentsOnOneLineThatNamesThemAndWhatIsAllowed) {
                                 "500ms, 10s, 1.5h\n"},
         {"simulate --until-event -1",
          "raftarium: --until-event: \"-1\"; allowed: a whole number from 0 to 9007199254740991\n"},
+    });
+}
+
+TEST(CommandLine, RefusesUnknownAndConflictingArguments) {
+    expectErrors({
         {"simulate --until 1s --until-event 5",
          "raftarium: --until-event: this cannot be combined with --until; allowed: one of --until, --until-event\n"},
         {"simulate --json --state", "raftarium: --state: this cannot be combined with --json; allowed: one of --json, "
@@ -169,13 +183,7 @@ TEST(CommandLine, RefusesBadArgumentsOnOneLineThatNamesThemAndWhatIsAllowed) {
         {"--option entriesPerMessage=0",
          "raftarium: --option entriesPerMessage=0: found 0; allowed: an integer from 1 to 1000\n"},
         {"--option", "raftarium: --option: the value is missing; allowed: a name, or NAME=VALUE\n"},
-    };
-    for (const auto& [arguments, error] : rows) {
-        const ProcessResult ran = run(arguments);
-        EXPECT_EQ(ran.status, 2) << arguments;
-        EXPECT_EQ(ran.errors.toStdString(), error);
-        EXPECT_EQ(ran.results.toStdString(), "") << arguments;
-    }
+    });
 }
 
 TEST(CommandLine, ErrorsStayOnOneLineWhateverTheArgumentsAre) {

@@ -21,7 +21,7 @@ TEST(FindCommand, PrintsTitleSectionAndName) {
     EXPECT_EQ(hit["title"], "Figure 9: one server is in both majorities");
     EXPECT_EQ(hit["section"], "5.4.3");
     EXPECT_EQ(hit["name"], "figure-9");
-    EXPECT_TRUE(tests::run("find split brain").results.contains("minority-leader"));
+    EXPECT_TRUE(tests::run("find split brain").results.contains("minority-leader]\n    "));
 }
 
 TEST(FindCommand, SaysWhenItFindsNothing) {

@@ -57,14 +57,14 @@ TEST(Manual, TheHelpFitsOnAScreen) {
 
     EXPECT_LT(help.lines().size(), 24);
     EXPECT_EQ(run("help").results, help.results);
-    for (const std::string& name : raftarium::commandNames())
+    for (const std::string& name : raftarium::helpTopics())
         EXPECT_TRUE(help.results.contains(name.c_str())) << name;
 }
 
 TEST(Manual, TheHelpOfACommandHasItsOwnOptionsAndTwoExamples) {
     raftarium::Given given;
     for (std::size_t i = 0; const CommandForm& command : raftarium::commandForms()) {
-        const tests::ProcessResult help = run(QStringList{"help", raftarium::commandNames()[i++].c_str()});
+        const tests::ProcessResult help = run(QStringList{"help", raftarium::helpTopics()[i++].c_str()});
         const auto options = std::ranges::count_if(raftarium::optionsInto(given), [&command](const Option& each) {
             return raftarium::accepts(command.mode, each) && each.group != raftarium::kProgram;
         });
