@@ -333,10 +333,15 @@ raft::Expected<void> prepareExport(ExportSubject& subject, const ExportSettings&
 
 raft::Expected<QStringList> exportTo(ExportSubject subject, const ExportSettings& settings, const QString& path,
                                      const ExportProgress& progress) {
+    ExportSettings own = settings;
+    const ExportFormat* format = formatOf(path);
+    own.reachesSavedMoment = format && std::holds_alternative<raft::Scenario>(subject) &&
+                             (settings.handout || format->kind == ExportKind::deck ||
+                              format->kind == ExportKind::video || format->kind == ExportKind::storyboard);
     StagedFiles staged(path, settings.source);
     return prepareExport(subject, settings, path)
         .and_then([&] { return staged.check(); })
-        .and_then([&] { return writeSubject(subject, settings, path, staged, progress); })
+        .and_then([&] { return writeSubject(subject, own, path, staged, progress); })
         .and_then([&] { return staged.deliver(); });
 }
 

@@ -77,7 +77,7 @@ inline constexpr const char* kAllBranches = "all";
 struct ExportSettings {
     /// The file that the run comes from, if any; it is never replaced.
     QString source{};
-    /// The title, for a run whose file has none.
+    /// The name of the file, which can become the title of a run that has none.
     std::string title{};
     /// The title that the user gave, whatever the file has.
     std::string ownTitle{};
@@ -85,6 +85,9 @@ struct ExportSettings {
     std::string branch{};
     std::optional<ExportPlace> from{};
     std::optional<ExportPlace> to{};
+    /// Without `to`, a run that has no captions goes on to the moment at which it was saved. Its last action is often
+    /// only the cause of what its author wants to show.
+    bool reachesSavedMoment = false;
     /// The moment that a video opens with, and that a page shows before it plays. None means the most representative
     /// one.
     std::optional<ExportPlace> preview{};

@@ -71,6 +71,14 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
         exact_[end.events] = end.time;
     branch_ = *branch;
     timeline_.go({branch_, 0, 0});
+    const auto saved = scene::readMoment(scenario_.view, timeline_);
+    if (settings_.reachesSavedMoment && !settings_.to && saved && saved->branch == branch_ &&
+        saved->events > timeline_.history().known() && timeline_.tree().captions().empty()) {
+        // A moment that the run does not reach is no error: the view is only a hint.
+        if (!find("--to", ExportPlace{saved->events, saved->time}, 0, progress) && !progress(0))
+            return cancelled();
+        timeline_.go({branch_, 0, 0});
+    }
     const auto from = find("--from", settings_.from, 0, progress);
     const auto to = from ? find("--to", settings_.to, std::max(*from, timeline_.history().known()), progress) : from;
     if (!to)
@@ -80,6 +88,7 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
                              QT_TRANSLATE_NOOP("text", "allowed: a later moment"));
     from_ = *from;
     to_ = *to;
+    proposedTitle_ = scene::proposedTitle(settings_.title, timeline_, to_, pictureWords());
     if (settings_.preview) {
         const auto preview = find("--preview", settings_.preview, 0, progress);
         if (!preview)
@@ -169,8 +178,7 @@ raft::EventIndex ExportSource::preview() const {
 std::string ExportSource::title() const {
     if (!settings_.ownTitle.empty())
         return settings_.ownTitle;
-    const std::string& given = scenario_.title.empty() ? settings_.title : scenario_.title;
-    return given.empty() ? "Raft" : given;
+    return scenario_.title.empty() ? proposedTitle_ : scenario_.title;
 }
 
 scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usual) const {
@@ -358,9 +366,13 @@ scene::Sheet ExportSource::frame(const scene::Story& video, std::size_t number, 
         own.options.lesson = video.views[shown.text - 1];
     if (shown.isSilent)
         own.options.lesson.pointedAt.clear();
-    // A slide has its title above the stage already.
-    if (look.slide && words.text == scene::SheetText{words.title})
-        words.text = scene::SheetText();
+    // A slide has its title above the stage already, so the next text can come early if it is about this moment.
+    if (look.slide && words.text == scene::SheetText{words.title}) {
+        const auto next = std::find_if(video.frames.begin() + static_cast<std::ptrdiff_t>(number), video.frames.end(),
+                                       [&shown](const scene::VideoFrame& each) { return each.text != shown.text; });
+        const bool isSameMoment = next != video.frames.end() && next->text > 0 && next->events == shown.events;
+        words.text = isSameMoment ? video.texts[next->text - 1] : scene::SheetText();
+    }
     return maker_.sheet(own, words, state);
 }
 

@@ -113,6 +113,7 @@ private:
     raft::EventIndex to_ = 0;
     std::optional<raft::EventIndex> preview_;
     raft::BranchId branch_ = raft::kMainBranch;
+    std::string proposedTitle_;
     bool showsAll_ = false;
     /// What the pictures of a series need, once the first has been made.
     std::optional<scene::StageRoom> seriesRoom_;

@@ -38,8 +38,9 @@ scene::Sheet figureOf(ExportSource& source, const ExportSettings& settings, cons
     return withLegend(std::move(sheet), marks, layout.look.theme);
 }
 
-/// The program's own captions speak of no reply but a vote that still counts, and other ticks would be taken for votes.
-static std::set<scene::MessageWay> distractionsAt(ExportSource& source, const raft::Moment& moment) {
+/// The program's own captions speak of no reply but a vote, and other ticks would be taken for votes. The first
+/// panel has none, since its election was not shown.
+static std::set<scene::MessageWay> distractionsAt(ExportSource& source, const raft::Moment& moment, bool isFirst) {
     if (!source.bookmarked().empty())
         return {};
     source.go(moment);
@@ -47,10 +48,33 @@ static std::set<scene::MessageWay> distractionsAt(ExportSource& source, const ra
     std::set<scene::MessageWay> hidden;
     for (const raft::InFlight& each : cluster.inFlight()) {
         const raft::Host* receiver = cluster.findHost(each.message->to);
-        if (each.message->isReply() && receiver && receiver->server.state().role != raft::Role::candidate)
+        const bool isToldVote = !isFirst && each.message->kind() == raft::MessageKind::requestVoteReply;
+        if (each.message->isReply() && !isToldVote && receiver &&
+            receiver->server.state().role != raft::Role::candidate)
             hidden.emplace(each.cause, receiver->id());
     }
     return hidden;
+}
+
+/// A page has room for six rings. Actions, leaders and changes of logs stay even if there are more of them.
+static void dropMinorMoments(std::vector<KeyMoment>& moments, const raft::Timeline& timeline) {
+    constexpr std::size_t kRingsOnPage = 6;
+    constexpr std::uint16_t kMajor =
+        raft::mark::kAction | raft::mark::kLeader | raft::mark::kCommit | raft::mark::kDeleted;
+    const auto has = [&](std::size_t i, std::uint16_t marks) {
+        const raft::Moment& moment = moments[i].moment;
+        return moment.events > 0 && (timeline.history(moment.branch).record(moment.events - 1).marks & marks) != 0;
+    };
+    // The calm at both ends goes first, and then the details of the earliest elections.
+    if (moments.size() > kRingsOnPage && has(moments.size() - 2, raft::mark::kLeader) &&
+        !has(moments.size() - 1, kMajor))
+        moments.pop_back();
+    for (std::size_t i = 0; moments.size() > kRingsOnPage && i + 1 < moments.size();) {
+        if (has(i, kMajor))
+            ++i;
+        else
+            moments.erase(moments.begin() + static_cast<std::ptrdiff_t>(i));
+    }
 }
 
 /// Gives the look the size of one panel, and returns the number of columns. On paper, panels shrink until all fit on a
@@ -64,6 +88,8 @@ static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings
     constexpr double kUsualPanel = 400;
     constexpr double kPanelForShortLogs = 255;
     constexpr double kSmallestPanel = 235;
+    // In a narrower ring, servers are dots without their terms. Only a single column would be worse.
+    constexpr double kSmallestRing = 300;
     constexpr double kLowestRing = 330;
     constexpr double kAboveRows = 70;
     constexpr double kPanelRow = 44;
@@ -80,7 +106,9 @@ static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings
                                ? kAboveRows + kPanelRow * static_cast<double>(servers)
                                : std::min(std::clamp(room, kLowestRing, kUsualPanel), look.size.width);
         const bool fits = !settings.paper || look.size.height <= room;
-        if (fits || columns >= panels || width / static_cast<double>(columns + 1) < kSmallestPanel)
+        if (fits || columns >= panels ||
+            width / static_cast<double>(columns + 1) <
+                (look.options.hasRows() || columns == 1 ? kSmallestPanel : kSmallestRing))
             return columns;
     }
 }
@@ -89,9 +117,11 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
                                       const ExportProgress& progress) {
     constexpr std::size_t kLetters = 26;
     constexpr double kPanelGap = 10;
-    const auto moments = keyMomentsOf(source, settings, progress);
+    auto moments = keyMomentsOf(source, settings, progress);
     if (!moments)
         return tl::unexpected(moments.error());
+    if (settings.paper && source.bookmarked().empty() && !layout.look.options.hasRows())
+        dropMinorMoments(*moments, source.timeline());
     if (moments->size() > kLetters)
         return raft::failure(
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
@@ -117,7 +147,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     for (std::size_t i = 0; i < moments->size(); ++i) {
         const KeyMoment& each = (*moments)[i];
         corner = i % columns == 0 ? scene::Point{0, bottom} : corner + scene::Point{look.size.width, 0};
-        const scene::Sheet panel = source.picture(each.moment, look, true, distractionsAt(source, each.moment));
+        const scene::Sheet panel = source.picture(each.moment, look, true, distractionsAt(source, each.moment, i == 0));
         if (settings.hasLegend)
             addMarksOf(panel, source.timeline().present(), marks);
         for (const scene::PlacedPicture& part : panel.parts)

@@ -18,6 +18,9 @@ constexpr double kRestAtStart = 0.2;
 constexpr double kRestAtFork = 1;
 constexpr double kRestAtEnd = 0.4;
 constexpr double kUntilTimeout = 4;
+constexpr double kQuietClip = 2.5;
+constexpr double kLongestClip = 10;
+constexpr double kPerChange = 0.4;
 /// A factor.
 constexpr double kVotesSlower = 2.5;
 
@@ -49,12 +52,20 @@ std::vector<scene::VideoFrame> framesOnWayTo(const Slide& slide, int rate) {
     source.go({slide.moment.branch, slide.from, 0});
     scene::Playback playback(source.timeline());
     playback.pace().setSpeed(source.speed());
-    // If a step ends with a timeout, the waiting is what there is to see. If it ends with a new leader, the votes are.
-    const std::uint16_t marks = source.timeline().history().record(slide.moment.events - 1).marks;
-    const bool isTimeout = (marks & raft::mark::kElection) != 0;
+    double longest = 0;
+    std::uint16_t marks = 0;
+    for (raft::EventIndex event = slide.from; event < slide.moment.events; ++event) {
+        const std::uint16_t own = source.timeline().history().record(event).marks;
+        longest += (own & raft::mark::kInteresting) != 0 ? kPerChange : 0;
+        marks |= own;
+    }
+    // If a step ends with a timeout, the waiting is what there is to see. In other steps of an election, the votes are.
+    const bool isTimeout =
+        (source.timeline().history().record(slide.moment.events - 1).marks & raft::mark::kElection) != 0;
+    const bool hasVotes = !isTimeout && (marks & (raft::mark::kElection | raft::mark::kLeader)) != 0;
     playback.pace().setSkipsIdle(!isTimeout);
-    playback.playTo(slide.moment.events, isTimeout ? kUntilTimeout : raft::kPresented.longest,
-                    (marks & raft::mark::kLeader) != 0 ? kVotesSlower : 1);
+    playback.playTo(slide.moment.events, std::clamp(longest, isTimeout ? kUntilTimeout : kQuietClip, kLongestClip),
+                    hasVotes ? kVotesSlower : 1);
     // A tick has a greatest length, so a low rate takes several for a frame.
     const auto ticks = static_cast<int>(std::ceil(1 / (rate * scene::Pace::kLongestTick)));
     std::vector<scene::VideoFrame> frames;

@@ -143,8 +143,8 @@ TEST_F(Decks, ARunWithoutCaptionsIsToldByItsKeyMoments) {
     for (qsizetype i = 2; i <= slides; ++i)
         told += placeholdersOf(QString("slides/slide%1.xml").arg(i)).value(1) + "|";
 
-    EXPECT_TRUE(told.contains(QRegularExpression(
-        "election.*Its election timer ran out.*\\|S2 gets votes.*\\|.*a majority.\\|All running servers follow S2")))
+    EXPECT_TRUE(told.contains(QRegularExpression("election.*Its election timer ran out.*\\|S2 gets votes.*\\|.*a "
+                                                 "majority. It does not wait[^|]*\\|All running servers follow S2")))
         << told.toStdString();
     EXPECT_EQ(write("p-%d.png", "--size 320x180 --to 1s").lines().size(), slides - 1);
 }

@@ -43,6 +43,8 @@ protected:
     static void choosePng(QDialog& dialog) {
         choosePurpose(dialog, ExportPurpose::paper);
         QTest::keyClick(dialog.findChild<QComboBox*>("format"), Qt::Key_Home);
+        QTest::keyClick(dialog.findChild<QComboBox*>("each"), Qt::Key_Home);
+        dialog.findChild<QCheckBox*>("withLegend")->setChecked(false);
     }
     static void pressExport(const QDialog& dialog) {
         QTest::mouseClick(dialog.findChild<QPushButton*>(QStringLiteral("export")), Qt::LeftButton);
@@ -278,6 +280,22 @@ TEST_F(ExportingTest, ThePreviewIsWhatTheFileWillShow) {
     pressExport(*dialog);
     ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
     EXPECT_EQ(QImage(path("a.png")), toImage(sheet, {1920, 1080}));
+}
+
+TEST_F(ExportingTest, APaperGetsAShortRunWholeOrTheMomentThatWasChosen) {
+    electLeader();
+    for (const bool isAtEnd : {true, false}) {
+        const QPointer<QDialog> dialog = openDialog("a.pdf");
+        choosePurpose(*dialog, ExportPurpose::paper);
+        const ExportSettings settings = qobject_cast<ExportDialog*>(dialog)->settings();
+        EXPECT_EQ(settings.handout == Handout::figure, isAtEnd);
+        EXPECT_TRUE(settings.hasLegend);
+        EXPECT_EQ(dialog->findChild<QLineEdit*>("exportTitle")->placeholderText(), "Leader election in Raft");
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
+        activate();
+        key(Qt::Key_Left);
+    }
 }
 
 TEST_F(ExportingTest, TheNameFollowsWhatIsChosen) {

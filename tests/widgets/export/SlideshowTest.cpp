@@ -84,7 +84,7 @@ TEST_F(Slideshows, AClipLeadsFromTheLastStillToItsOwnInAFewSeconds) {
         longest = std::max(longest, lengthOf(clip));
     }
     EXPECT_GT(longest, 3U * kRate);
-    EXPECT_LE(longest, 9U * kRate);
+    EXPECT_LE(longest, 12U * kRate);
 }
 
 TEST_F(Slideshows, AnotherEndingPlaysFromWhereItParts) {

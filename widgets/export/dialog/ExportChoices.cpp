@@ -132,6 +132,7 @@ ExportChoices::ExportChoices(const Session& session, const ViewState& view, QWid
     applyFormat();
     connect(video_, &QComboBox::currentIndexChanged, this, &ExportChoices::applyPreset);
     connect(picture_, &QComboBox::currentIndexChanged, this, &ExportChoices::applyFormat);
+    connect(picture_, &QComboBox::activated, this, &ExportChoices::applyFigure);
     connect(each_, &QComboBox::activated, this, &ExportChoices::applyFigure);
     connect(length_, &QDoubleSpinBox::valueChanged, this, &ExportChoices::followLength);
     for (QComboBox* box : findChildren<QComboBox*>())
@@ -248,12 +249,10 @@ void ExportChoices::addChecks() {
 }
 
 /// Adds a moment to the lists of moments; `key` finds it again in a run that has changed.
-void ExportChoices::addMoment(const QString& words, raft::EventIndex events, const QString& key) {
-    constexpr int kLongest = 24;
+void ExportChoices::addMoment(const QString& words, raft::EventIndex events, const QString& key,
+                              std::optional<int> longest) {
     const raft::Time time = session_.timeline().history().timeAfter(events);
-    // A caption can be a paragraph. An event needs all of its few words, since they end with the term.
-    const bool isCut = words.size() > kLongest && key.startsWith(QLatin1String("caption "));
-    const QString shown = isCut ? words.left(kLongest - 1) + QStringLiteral("…") : words;
+    const QString shown = longest && words.size() > *longest ? words.left(*longest - 1) + QStringLiteral("…") : words;
     for (QComboBox* moments : {from_, to_, preview_}) {
         //: A moment of the run, and its time in seconds
         moments->addItem(tr("%1 · %2 s").arg(shown, QLocale().toString(static_cast<double>(time) / 1e6, 'f', 3)),
@@ -286,11 +285,12 @@ void ExportChoices::addKeyEvents() {
 
 /// Lists the beginning, each bookmark, the present moment and the end.
 void ExportChoices::fillMoments() {
+    constexpr int kLongestCaption = 24;
     addMoment(tr("Beginning"), 0, QStringLiteral("beginning"));
     for (const raft::Bookmark* bookmark : session_.timeline().tree().captions()) {
         const QString caption = QString::fromStdString(bookmark->caption);
         if (bookmark->events <= session_.shown())
-            addMoment(caption, bookmark->events, QStringLiteral("caption ") + caption);
+            addMoment(caption, bookmark->events, QStringLiteral("caption ") + caption, kLongestCaption);
     }
     if (from_->count() == 1) {
         // The program chooses the moments instead.
@@ -415,6 +415,19 @@ void ExportChoices::applyFigure() {
     legend_->setChecked(true);
 }
 
+/// A user who has gone back to a moment wants that one. Otherwise a short run is shown whole.
+void ExportChoices::proposeForPaper() {
+    constexpr int kAlwaysListed = 3;
+    constexpr int kMostMoments = 9;
+    picture_->setCurrentText(tr("PDF"));
+    legend_->setChecked(true);
+    const int moments = from_->count() - kAlwaysListed;
+    if (session_.events() == session_.shown() && moments > 1 && moments <= kMostMoments) {
+        each_->setCurrentIndex(kAsPanels);
+        applyFigure();
+    }
+}
+
 /// Makes the speed follow the length that the user entered.
 void ExportChoices::followLength() {
     const QSignalBlocker silence(pace_);
@@ -477,7 +490,7 @@ void ExportChoices::setPurpose(ExportPurpose purpose, bool isRun) {
     if (kind == Kind::video && isForReadme != (video_->currentIndex() == kReadmeGif))
         video_->setCurrentIndex(isForReadme ? kReadmeGif : 0);
     if (kind == Kind::picture && !std::exchange(hasPictureFormat_, true))
-        picture_->setCurrentText(tr("PDF"));
+        proposeForPaper();
     for (const Field& field : fields_)
         field.box->setVisible(std::find(field.kinds.begin(), field.kinds.end(), kind) != field.kinds.end());
     looks_->setItemText(0, kind == Kind::page         ? tr("Follow the reader's system")

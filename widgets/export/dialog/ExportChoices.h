@@ -8,6 +8,7 @@
 #include <QVariantMap>
 #include <QWidget>
 
+#include <optional>
 #include <vector>
 
 class QCheckBox;
@@ -64,9 +65,10 @@ private:
     [[nodiscard]] bool offersBranches() const;
     void fillMoments();
     void addKeyEvents();
-    void addMoment(const QString& words, raft::EventIndex events, const QString& key);
+    void addMoment(const QString& words, raft::EventIndex events, const QString& key, std::optional<int> longest = {});
     void applyFormat();
     void applyFigure();
+    void proposeForPaper();
     [[nodiscard]] bool isFigure() const;
     void followLength();
     void applyPreset();

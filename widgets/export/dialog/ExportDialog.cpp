@@ -11,6 +11,7 @@
 #include "widgets/export/dialog/ExportJob.h"
 #include "widgets/export/dialog/ExportPlanner.h"
 #include "widgets/export/dialog/ExportPreview.h"
+#include "widgets/scene/frame/Highlights.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
 
@@ -45,16 +46,25 @@ QDir folderFor(const QString& file) {
 
 } // namespace
 
+/// The window calls a run without a title by the name of its file.
+static QString titleOfRun(const ExportDialog::Offer& run, const Session& session) {
+    if (run.title != QFileInfo(run.file).completeBaseName())
+        return run.title;
+    return QString::fromStdString(
+        scene::proposedTitle(run.title.toStdString(), session.timeline(), session.shown(), pictureWords()));
+}
+
 ExportDialog::ExportDialog(Session& session, const ViewState& view, std::vector<Offer> offers, QWidget* parent)
     : QDialog(parent)
     , offers_(std::move(offers))
     , purposes_(new ExportPurposes)
     , subjects_(named("subject", new QComboBox))
-    , preview_(new ExportPreview(session, view, offers_.back().title))
+    , preview_(new ExportPreview(session, view, titleOfRun(offers_.back(), session)))
     , choices_(new ExportChoices(session, view))
     , planner_(new ExportPlanner([this] { return offer().make(); }, this))
     , frame_(named("moment", new QSlider(Qt::Horizontal)))
     , position_(named("position", new QLabel))
+    , runTitle_(titleOfRun(offers_.back(), session))
     , proposedName_(fileNameFor(offers_.front().title))
     , path_(named("path",
                   new QLineEdit(folderFor(offers_.front().file).filePath(proposedName_ + QStringLiteral(".html")))))
@@ -97,7 +107,6 @@ void ExportDialog::resizeEvent(QResizeEvent* event) {
 QLayout* ExportDialog::makeSide() {
     ownTitle_ = named("exportTitle", new QLineEdit);
     ownTitle_->setMaxLength(200);
-    ownTitle_->setPlaceholderText(tr("Type a heading, or it is “Raft”"));
     connect(ownTitle_, &QLineEdit::textEdited, this, &ExportDialog::renew);
     for (const Offer& each : offers_)
         subjects_->addItem(each.name);
@@ -136,8 +145,9 @@ void ExportDialog::followPurpose() {
     subjects_->setCurrentIndex(needsRun(purpose) ? subjects_->count() - 1 : wantedOffer_);
     const QString& title = offer().title;
     setWindowTitle(title.isEmpty() ? tr("Export") : tr("Export “%1”").arg(title));
+    ownTitle_->setPlaceholderText(isRun() ? runTitle_ : title);
     if (!ownTitle_->isModified()) {
-        ownTitle_->setText(title);
+        ownTitle_->setText(title == ownTitle_->placeholderText() ? title : QString());
         ownTitle_->setCursorPosition(0);
     }
     choices_->setPurpose(purpose, isRun());
@@ -195,7 +205,7 @@ void ExportDialog::renameFile() {
     if (name.endsWith(number))
         name.chop(number.size());
     // The file is named after the title until the user names it otherwise.
-    if (name == std::exchange(proposedName_, fileNameFor(ownTitle_->text())))
+    if (name == std::exchange(proposedName_, fileNameFor(ownTitle_->isModified() ? ownTitle_->text() : offer().title)))
         name = proposedName_;
     if (choices_->isSeries())
         name += number;

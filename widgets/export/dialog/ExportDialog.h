@@ -102,6 +102,7 @@ private:
     /// The plan that the exact preview shows, once there is one.
     std::shared_ptr<PlannedExport> plan_;
     QLineEdit* ownTitle_ = nullptr;
+    QString runTitle_;
     /// The name that the title gives the file.
     QString proposedName_;
     QLineEdit* path_;

@@ -192,6 +192,12 @@ struct Frame {
     Details captioned{};
     /// The latest one; only the layout of roles needs it.
     std::optional<RoleChange> roleChange{};
+    /// The votes with which the last event has made a leader. The leader itself no longer knows them.
+    struct Victory {
+        raft::ServerId winner = 0;
+        raft::ServerSet granted{};
+        raft::ServerSet denied{};
+    } victory{};
 };
 
 } // namespace scene

@@ -127,4 +127,20 @@ void FrameMaker::addRoleChange(Frame& frame, raft::BranchId branch) const {
         frame.roleChange = RoleChange();
 }
 
+void FrameMaker::addVictory(Frame& frame) const {
+    const raft::BranchHistory& history = timeline_.history();
+    const raft::EventIndex events = frame.cluster.eventCount();
+    if (events == 0 || (history.record(events - 1).marks & raft::mark::kLeader) == 0)
+        return;
+    const raft::EventRecord last = history.record(events - 1);
+    const raft::Cluster before = history.stateAfter(events - 1);
+    const raft::InFlight* vote = last.kind == raft::EventKind::deliver ? before.nextDelivery() : nullptr;
+    const raft::Host* host = before.findHost(last.server);
+    // Other servers may count in some other way.
+    if (!vote || !host || host->isGuest() || !host->server.defects().empty())
+        return;
+    frame.victory = {last.server, host->server.state().votesGranted, host->server.state().votesDenied};
+    frame.victory.granted.insert(vote->message->from);
+}
+
 } // namespace scene

@@ -28,6 +28,8 @@ public:
     [[nodiscard]] Frame frameOf(raft::BranchId branch) const;
     /// Adds what only the layout of roles needs, once the frame has its options.
     void addRoleChange(Frame& frame, raft::BranchId branch) const;
+    /// Adds the votes, if the last event of the shown branch has decided an election.
+    void addVictory(Frame& frame) const;
 
 private:
     [[nodiscard]] Frame withPast(const raft::Cluster& cluster, raft::BranchId branch) const;

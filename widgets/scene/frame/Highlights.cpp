@@ -175,4 +175,22 @@ raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, const std
     return best;
 }
 
+std::string proposedTitle(const std::string& fileName, const raft::Timeline& timeline, raft::EventIndex events,
+                          const Words& words) {
+    if (fileName.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_.") != std::string::npos)
+        return fileName;
+    // Another program's run is best known by its file.
+    const auto has = [&](std::uint16_t mark) {
+        return !timeline.present().hasGuests() && timeline.history().previous(events, raft::EventFilter{mark});
+    };
+    if (has(raft::mark::kCut))
+        return words.say(QT_TRANSLATE_NOOP("text", "Raft with a broken network"));
+    if (has(raft::mark::kCommit))
+        return words.say(has(raft::mark::kStop) ? QT_TRANSLATE_NOOP("text", "Raft when a server fails")
+                                                : QT_TRANSLATE_NOOP("text", "Log replication in Raft"));
+    if (has(raft::mark::kLeader))
+        return words.say(QT_TRANSLATE_NOOP("text", "Leader election in Raft"));
+    return fileName.empty() ? "Raft" : fileName;
+}
+
 } // namespace scene

@@ -14,6 +14,11 @@ namespace scene {
 /// Names the leaders, without a full stop: "S3 leads term 2". Empty if a log does not say.
 std::string leadersOf(const raft::Cluster& cluster, const Words& words);
 
+/// A title for a run that has none. That is the name of its file if it is written like a title, unlike "run-2".
+/// Otherwise it is the subject of the first `events` events.
+std::string proposedTitle(const std::string& fileName, const raft::Timeline& timeline, raft::EventIndex events,
+                          const Words& words);
+
 /// The running candidates of this term.
 std::vector<std::string> candidateNames(const raft::Cluster& cluster, raft::Term term);
 

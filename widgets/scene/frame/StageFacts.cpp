@@ -50,18 +50,20 @@ bool isBeat(const raft::Message& message) {
     return reply != nullptr && reply->success && reply->matchIndex == reply->prevLogIndex;
 }
 
-Answer voteOf(const raft::ServerState& candidate, raft::ServerId voter) {
-    if (candidate.votesGranted.contains(voter))
+Answer voteOf(const raft::ServerSet& granted, const raft::ServerSet& denied, raft::ServerId voter) {
+    if (granted.contains(voter))
         return Answer::granted;
-    return candidate.votesDenied.contains(voter) ? Answer::denied : Answer::none;
+    return denied.contains(voter) ? Answer::denied : Answer::none;
 }
 
-std::vector<VoteFact> votesOf(const raft::ServerState& state) {
+std::vector<VoteFact> votesOf(const raft::ServerState& state, const Frame::Victory& victory) {
     std::vector<VoteFact> votes;
-    if (state.role != raft::Role::candidate && state.role != raft::Role::preCandidate)
+    const bool hasWon = victory.winner == state.id;
+    if (state.role != raft::Role::candidate && state.role != raft::Role::preCandidate && !hasWon)
         return votes;
     for (const raft::ServerId voter : state.configuration.allVoters())
-        votes.push_back({voter, voteOf(state, voter)});
+        votes.push_back({voter, hasWon ? voteOf(victory.granted, victory.denied, voter)
+                                       : voteOf(state.votesGranted, state.votesDenied, voter)});
     return votes;
 }
 
@@ -143,8 +145,9 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
         fact.votedForName = frame.cluster.nameOf(fact.votedFor);
     const raft::Host* chosen = frame.cluster.findHost(fact.votedFor);
     const bool isUndecided = chosen && chosen->server.state().role == raft::Role::candidate && state.leader == 0;
-    fact.isVoteShown = isUndecided || wantedDetails(frame).votes;
-    fact.votes = votesOf(state);
+    fact.isVoteShown = isUndecided || frame.victory.winner != 0 || wantedDetails(frame).votes;
+    fact.votes = votesOf(state, frame.victory);
+    fact.hasNumberedMarks = !frame.options.presentation;
     readTimer(host, frame.cluster.timing(), time, fact);
     // An audience would take the dots of such a timer for the dashes of a candidate.
     if (frame.options.presentation && fact.timer == TimerKind::manual)
@@ -353,7 +356,7 @@ raft::Index entryInProgress(const raft::ServerState& state) {
 
 Answer answerOf(const raft::ServerState& state, const JointFact& joint, raft::ServerId voter) {
     if (joint.counted == Counted::votes)
-        return voteOf(state, voter);
+        return voteOf(state.votesGranted, state.votesDenied, voter);
     if (joint.counted != Counted::entry)
         return Answer::none;
     const raft::Progress* peer = state.progressOf(voter);

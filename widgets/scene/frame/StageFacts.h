@@ -114,6 +114,8 @@ struct ServerFact {
     std::string votedForName{};
     /// A vote is shown during the election, or if votes are the subject.
     bool isVoteShown = true;
+    /// Whether missing votes and witnesses have numbers. An audience cannot look up what they refer to.
+    bool hasNumberedMarks = true;
     TimerKind timer = TimerKind::none;
     /// What is left of the election timer, as a share of the longest timeout: so the shortest arc runs out first.
     double timerLeft = 0;

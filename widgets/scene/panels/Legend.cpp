@@ -25,12 +25,20 @@ constexpr double kMargin = 28;
 /// The minimum width of a column at a text scale of 1.
 constexpr double kColumn = 300;
 constexpr double kServerRadius = 45;
+/// Below a figure, servers are as small as in its panels.
+constexpr double kSmallServerRadius = 30;
+constexpr double kWideSample = 122;
+constexpr double kNarrowSample = 92;
 constexpr double kSampleGap = 18;
 
 /// Draws samples, each centred in a place.
 class Samples {
 public:
-    Samples(Sketch& sketch, const Words& words, double unit) : sketch_(sketch), words_(words), unit_(unit) {}
+    Samples(Sketch& sketch, const Words& words, double unit, bool isForFigure)
+        : sketch_(sketch)
+        , words_(words)
+        , unit_(unit)
+        , isForFigure_(isForFigure) {}
 
     using Draw = void (Samples::*)(const Rect&) const;
     /// What a sample shows: a message, an entry, a condition, or what a function draws.
@@ -47,8 +55,9 @@ public:
     }
     void candidate(const Rect& place) const {
         ServerFact fact = withRole(RoleFact::candidate, TimerKind::running, "S5");
-        fact.term = 3;
-        fact.votes = {{2, Answer::denied}, {3, Answer::none}, {4, Answer::granted}, {5, Answer::granted}};
+        fact.term = isForFigure_ ? fact.term : 3;
+        if (!isForFigure_)
+            fact.votes = {{2, Answer::denied}, {3, Answer::none}, {4, Answer::granted}, {5, Answer::granted}};
         server(place, fact);
     }
     void learner(const Rect& place) const {
@@ -64,6 +73,7 @@ public:
     }
 
     void vote(const Rect& place) const { show(place, MessageShape::granted, true); }
+    void deniedVote(const Rect& place) const { show(place, MessageShape::denied, true); }
     void lostMessage(const Rect& place) const {
         sketch_.cross(place.center(), 8 * unit_, {sketch_.theme().danger, 3.4 * unit_, {}});
     }
@@ -133,7 +143,8 @@ private:
     }
     StageSizes sizes() const {
         const TextSizes texts{unit_, kSmallestText * unit_, kSmallestText * unit_};
-        return stageSizes(kServerRadius * unit_, texts, {5, 5, 5}, {0, 0, 900 * unit_, 600 * unit_});
+        return stageSizes((isForFigure_ ? kSmallServerRadius : kServerRadius) * unit_, texts, {5, 5, 5},
+                          {0, 0, 900 * unit_, 600 * unit_});
     }
     void server(const Rect& place, const ServerFact& fact, bool isChosen = false) const {
         StageLayout layout;
@@ -202,6 +213,7 @@ private:
     Sketch& sketch_;
     const Words& words_;
     double unit_;
+    bool isForFigure_;
 };
 
 struct Item {
@@ -210,6 +222,8 @@ struct Item {
     const char* words;
     /// The height of the sample at a text scale of 1.
     double height = 34;
+    /// Replaces `words` below a figure; can be null.
+    const char* inFigure = nullptr;
 };
 
 struct Group {
@@ -219,11 +233,13 @@ struct Group {
 
 const std::vector<Group> kSamples{
     {QT_TRANSLATE_NOOP("text", "Servers"),
-     {{&Samples::leader, QT_TRANSLATE_NOOP("text", "Leader"), QT_TRANSLATE_NOOP("text", "filled, with a crown"), 106},
+     {{&Samples::leader, QT_TRANSLATE_NOOP("text", "Leader"), QT_TRANSLATE_NOOP("text", "filled, with a crown"), 106,
+       QT_TRANSLATE_NOOP("text", "the number below each name is the term")},
       {&Samples::follower, QT_TRANSLATE_NOOP("text", "Follower"),
        QT_TRANSLATE_NOOP("text", "the grey arc is the time that is left on its election timer"), 106},
       {&Samples::candidate, QT_TRANSLATE_NOOP("text", "Candidate"),
-       QT_TRANSLATE_NOOP("text", "dashed, with a mark for each vote"), 132},
+       QT_TRANSLATE_NOOP("text", "dashed, with a mark for each vote"), 132,
+       QT_TRANSLATE_NOOP("text", "✓ counts the votes that have reached it")},
       {&Samples::learner, QT_TRANSLATE_NOOP("text", "Learner"),
        QT_TRANSLATE_NOOP("text", "smaller: it follows the log, and has no vote"), 92},
       {&Samples::stopped, QT_TRANSLATE_NOOP("text", "Stopped"),
@@ -232,6 +248,8 @@ const std::vector<Group> kSamples{
     {QT_TRANSLATE_NOOP("text", "Messages"),
      {{MessageShape::requestVote, QT_TRANSLATE_NOOP("text", "Vote for me?"), "RequestVote"},
       {&Samples::vote, QT_TRANSLATE_NOOP("text", "Vote granted"),
+       QT_TRANSLATE_NOOP("text", "the reply to RequestVote")},
+      {&Samples::deniedVote, QT_TRANSLATE_NOOP("text", "Vote denied"),
        QT_TRANSLATE_NOOP("text", "the reply to RequestVote")},
       {MessageShape::heartbeat, QT_TRANSLATE_NOOP("text", "Heartbeat"),
        QT_TRANSLATE_NOOP("text", "AppendEntries without entries")},
@@ -285,10 +303,10 @@ const std::vector<Group> kSamples{
 
 class LegendPainter {
 public:
-    LegendPainter(double unit, const Canvas& canvas)
+    LegendPainter(double unit, const Canvas& canvas, bool isForFigure)
         : unit_(unit)
         , canvas_(canvas)
-        , samples_(sketch_, canvas.words, unit) {}
+        , samples_(sketch_, canvas.words, unit, isForFigure) {}
 
     Picture picture(const std::vector<KeyHint>& keys) {
         const double margin = kMargin * unit_;
@@ -325,8 +343,11 @@ public:
         for (const auto& [group, item] : marks) {
             const std::size_t column = count++ % columns;
             top = column == 0 ? bottom : top;
-            bottom = std::max(bottom, top + drawItem(kSamples[group], kSamples[group].items[item],
-                                                     {static_cast<double>(column) * width, top}, width));
+            Item small = kSamples[group].items[item];
+            small.height = std::min(small.height, 2.4 * kSmallServerRadius);
+            small.words = small.inFigure ? small.inFigure : small.words;
+            bottom = std::max(bottom,
+                              top + drawItem(kNarrowSample, small, {static_cast<double>(column) * width, top}, width));
         }
         return {
             {canvas_.size.width, bottom}, canvas_.theme.stage, {std::move(sketch_).layer(LayerKind::bodies, true)}, {}};
@@ -370,10 +391,12 @@ private:
         return kColumns[columns - 1][column];
     }
 
-    double sampleWidth(const Group& group) const { return (group.items.front().height > 50 ? 122 : 92) * unit_; }
+    double sampleWidth(const Group& group) const {
+        return (&group == &kSamples.front() ? kWideSample : kNarrowSample) * unit_;
+    }
 
-    double heightOf(const Group& group, const Item& item, double width) const {
-        const double room = width - sampleWidth(group) - 2 * kSampleGap * unit_;
+    double heightOf(double sample, const Item& item, double width) const {
+        const double room = width - sample - 2 * kSampleGap * unit_;
         const auto lines =
             wrapped(canvas_.measure, canvas_.words.say(item.words), {13 * unit_, Weight::regular}, room, 4);
         return std::max(item.height * unit_, (18 + 17 * static_cast<double>(lines.size())) * unit_) + 8 * unit_;
@@ -386,7 +409,7 @@ private:
             for (const std::size_t group : groupsIn(column, columns)) {
                 sum += 44 * unit_;
                 for (const Item& item : kSamples[group].items)
-                    sum += heightOf(kSamples[group], item, width);
+                    sum += heightOf(sampleWidth(kSamples[group]), item, width);
             }
             most = std::max(most, sum);
         }
@@ -394,11 +417,10 @@ private:
     }
 
     /// Returns its height.
-    double drawItem(const Group& group, const Item& item, Point corner, double width) {
-        const double sample = sampleWidth(group);
+    double drawItem(double sample, const Item& item, Point corner, double width) {
         const double left = corner.x + sample + kSampleGap * unit_;
         const double y = corner.y;
-        const double height = heightOf(group, item, width);
+        const double height = heightOf(sample, item, width);
         samples_.draw({corner.x, y, sample, height}, item.sample);
         const Font plain{13 * unit_, Weight::regular};
         const auto lines =
@@ -414,7 +436,7 @@ private:
         sketch_.text({corner.x, corner.y + 8 * unit_}, canvas_.words.say(group.name), heading, canvas_.theme.ink);
         double y = corner.y + 22 * unit_;
         for (const Item& item : group.items)
-            y += drawItem(group, item, {corner.x, y}, width) + gap;
+            y += drawItem(sampleWidth(group), item, {corner.x, y}, width) + gap;
         return y + 22 * unit_;
     }
 
@@ -451,11 +473,12 @@ double drawKeys(Sketch& sketch, const std::vector<KeyHint>& keys, const Rect& pl
 }
 
 Picture legend(const std::vector<KeyHint>& keys, double textScale, const Canvas& canvas) {
-    return LegendPainter(textScale, canvas).picture(keys);
+    return LegendPainter(textScale, canvas, false).picture(keys);
 }
 
 /// The samples that explain what is drawn for a thing.
-static std::vector<Samples::Sample> samplesFor(const Id& id, const raft::Cluster& cluster, const StageFacts& facts) {
+static std::vector<Samples::Sample> samplesFor(const Id& id, const raft::Cluster& cluster, const StageFacts& facts,
+                                               bool hasSmallDiscs) {
     std::vector<Samples::Sample> samples;
     const auto addIf = [&samples](bool isUsed, const Samples::Sample& sample) {
         if (isUsed)
@@ -467,13 +490,19 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const raft::Cluster
     addIf(id.subject == Subject::loss, &Samples::lostMessage);
     addIf(id.subject == Subject::side, &Samples::partition);
     for (const MessageFact& message : facts.messages) {
-        const bool isVote = message.isVote && message.shape == MessageShape::granted;
-        addIf(id == messageId(message.id), isVote ? Samples::Sample(&Samples::vote) : message.shape);
+        const Samples::Draw vote = message.shape == MessageShape::denied ? &Samples::deniedVote : &Samples::vote;
+        addIf(id == messageId(message.id), message.isVote ? Samples::Sample(vote) : message.shape);
     }
     const ServerFact* server = facts.find(id.server);
     if (!server)
         return samples;
     addIf(id.subject == Subject::server && server->timer == TimerKind::manual, &Samples::manualTimer);
+    addIf(id == timerId(server->id) && server->timer == TimerKind::running, &Samples::follower);
+    if (id.subject == Subject::server && hasSmallDiscs) {
+        addIf(server->health == Health::stopped, &Samples::stopped);
+        addIf(server->role == RoleFact::leader, &Samples::leader);
+        addIf(server->role == RoleFact::candidate, &Samples::candidate);
+    }
     for (const Badge& badge : badgesOf(*server, Words()))
         addIf(id.subject == Subject::condition, badge);
     const raft::ServerState& state = cluster.server(id.server);
@@ -487,12 +516,16 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const raft::Cluster
 LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster) {
     const StageFacts facts = factsOf(Frame{cluster, cluster.now()});
     std::set<Id> things;
+    std::size_t serverTexts = 0;
+    bool hasRows = false;
     for (const Layer& layer : picture.layers) {
         for (const Primitive& each : layer.primitives) {
             // In rows, these two are mostly words, which need no legend.
             const bool isProgress = each.id.subject == Subject::nextIndex || each.id.subject == Subject::matchIndex;
             if (!isProgress || !std::holds_alternative<Text>(each.shape))
                 things.insert(each.id);
+            serverTexts += each.id.subject == Subject::server && std::holds_alternative<Text>(each.shape) ? 1 : 0;
+            hasRows = hasRows || each.id.subject == Subject::indexHeader;
         }
     }
     const auto isAlike = []<class One, class Other>(const One& one, const Other& other) {
@@ -503,9 +536,12 @@ LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster) {
         else
             return one == other;
     };
+    // A small disc has only a name and a term. A large one names its role, and a dot does not look like the samples.
+    const bool hasSmallDiscs =
+        !hasRows && serverTexts > facts.servers.size() && serverTexts <= 2 * facts.servers.size();
     LegendMarks marks;
     for (const Id& id : things) {
-        for (const Samples::Sample& sample : samplesFor(id, cluster, facts)) {
+        for (const Samples::Sample& sample : samplesFor(id, cluster, facts, hasSmallDiscs)) {
             for (std::size_t group = 0; group < kSamples.size(); ++group) {
                 const std::vector<Item>& items = kSamples[group].items;
                 const auto found = std::find_if(items.begin(), items.end(), [&](const Item& item) {
@@ -519,6 +555,6 @@ LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster) {
     return marks;
 }
 
-Picture legendOf(const LegendMarks& marks, const Canvas& canvas) { return LegendPainter(1, canvas).some(marks); }
+Picture legendOf(const LegendMarks& marks, const Canvas& canvas) { return LegendPainter(1, canvas, true).some(marks); }
 
 } // namespace scene

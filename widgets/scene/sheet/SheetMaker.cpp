@@ -119,6 +119,8 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     frame_ = frames_.frame();
     frame_->options = look.options;
     frames_.addRoleChange(*frame_, timeline_.branch());
+    if (look.slide || state.isStill)
+        frames_.addVictory(*frame_);
     frame_->selected = state.selected;
     frame_->isStepping = look.slide ? state.isStill || state.isSettled : !state.isPlaying && !state.isStill;
     frame_->hidesFuture = state.hidesFuture;

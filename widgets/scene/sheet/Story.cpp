@@ -5,12 +5,12 @@
 #include "raftcore/simulation/actions/ActionPlace.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
-#include "raftcore/values/Typesetting.h"
 #include "widgets/scene/frame/Announcing.h"
 #include "widgets/scene/frame/Highlights.h"
 #include "widgets/scene/frame/Narration.h"
 #include "widgets/scene/picture/InterMeasure.h"
 #include "widgets/scene/picture/Joining.h"
+#include "widgets/scene/sheet/StoryTexts.h"
 
 #include <algorithm>
 #include <array>
@@ -130,6 +130,7 @@ public:
             return {};
         end_ = std::max(
             {begin_, news_.empty() ? 0 : news_.back().event + 1, captions_.empty() ? 0 : captions_.back()->events});
+        explains_ = isAboutElections();
         addCaptions();
         addElections();
         addTurns();
@@ -240,7 +241,7 @@ private:
         if (captions_.empty() || (!news_.empty() && !isCaptionedSoon(news_.begin()))) {
             timeline_.seek(begin_);
             if (const std::string leaders = leadersOf(timeline_.present(), words_); !leaders.empty())
-                beats_.push_back({begin_, {leaders, {}}});
+                beats_.push_back({begin_, {leaders, explains_ ? calmReasonOf(timeline_.present(), words_) : ""}});
         }
         for (const raft::Bookmark* each : captions_) {
             if (each->events >= begin_)
@@ -280,13 +281,16 @@ private:
                   "text", "With its own vote, it wins as soon as enough of these replies have arrived."))}});
     }
 
-    /// In a short run without captions, elections are the subject. Each term gets a text for its first candidate, and
-    /// one for all rivals.
-    void addElections() {
+    /// That is so in a short run without captions.
+    [[nodiscard]] bool isAboutElections() const {
         const auto elections =
             std::count_if(news_.begin(), news_.end(), [this](const News& each) { return isElection(each.event); });
-        explains_ = captions_.empty() && plan_.namesAll && countKeys() <= kMostExplained && elections > 0 &&
-                    elections <= kMostElections;
+        return captions_.empty() && plan_.namesAll && countKeys() <= kMostExplained && elections > 0 &&
+               elections <= kMostElections;
+    }
+
+    /// Gives each term a text for its first candidate, and one for all rivals.
+    void addElections() {
         raft::Term rivalsTerm = 0;
         for (const News& each : news_) {
             if (explains_ && (history_.record(each.event).marks & raft::mark::kLeader) != 0)
@@ -389,22 +393,10 @@ private:
         const raft::Bookmark* bookmark = shown.shown(timeline_);
         return bookmark == nullptr ? std::string() : bookmark->caption;
     }
-    /// An event in a few words; for an event of the whole cluster, the beginning of its sentence. An election and its
-    /// winner can also get their reason, which is the rest of the sentence.
     [[nodiscard]] SheetText textOf(const ExplainedEvent& explained) const {
-        const raft::EventRecord& record = explained.event.record;
-        const std::string sentence = words_.say(explained.explanation.sentence);
-        const std::string_view colon = sentence.find("：") < sentence.find(": ") ? "：" : ": ";
-        const std::size_t end = sentence.find(colon);
-        if (record.server == 0)
-            return {sentence.substr(0, std::min(end, raft::withoutFullStop(sentence).size()))};
-        SheetText text{words_.headline(explained.headline)};
-        const bool hasReason = (record.marks & (raft::mark::kElection | raft::mark::kLeader)) != 0;
-        if (explains_ && hasReason && end != std::string::npos) {
-            text.below = sentence.substr(end + colon.size());
-            if (char& first = text.below[0]; first >= 'a' && first <= 'z')
-                first = static_cast<char>(first - 'a' + 'A');
-        }
+        SheetText text{headlineOf(explained, words_)};
+        if (explains_)
+            text.below = electionReasonOf(explained, history_.stateAfter(explained.event.record.index), words_);
         return text;
     }
     [[nodiscard]] int weightOf(const raft::EventRecord& record) const {

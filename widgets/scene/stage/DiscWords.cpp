@@ -78,7 +78,8 @@ private:
     }
     /// The sign above the name. If it is a shape, or only a reserved space, it is scaled by `share`.
     DiscLine sign(double share) const {
-        if (!fact_.votes.empty() && fact_.membership != Membership::learner && !sizes_.pips) {
+        if (!fact_.votes.empty() && fact_.role != RoleFact::leader && fact_.membership != Membership::learner &&
+            !sizes_.pips) {
             const Font font{fontSize(12.5, sizes_.texts.least), Weight::semiBold};
             return text(DiscPart::sign, voteCount(fact_, words_), font, 0);
         }

@@ -224,7 +224,7 @@ void ServerGlyph::drawPips(Sketch& sketch) const {
             sketch.tick(center, reach * 0.46, sign);
         else if (vote.answer == Answer::denied)
             sketch.cross(center, reach * 0.37, sign);
-        else
+        else if (fact.hasNumberedMarks)
             sketch.centeredText(center, std::to_string(vote.voter - shift), {layout.sizes.texts.least, Weight::medium},
                                 color);
     }
@@ -260,7 +260,7 @@ void ServerGlyph::drawCount(Sketch& sketch) const {
     if (fact.votes.empty() || fact.health == Health::stopped || layout.rows)
         return;
     const auto lines = discWords(fact, seat.radius, layout.sizes, sketch.measure(), words);
-    if (!lines.empty() && lines.front().part == DiscPart::sign)
+    if (!lines.empty() && lines.front().part == DiscPart::sign && fact.role != RoleFact::leader)
         return;
     const std::string text = voteCount(fact, words);
     const Rect place = countPlace(text, sketch.measure());
@@ -488,7 +488,8 @@ void ServerGlyph::drawDifference(Sketch& sketch) const {
         return Point{std::max(place.x, size + 2), std::max(place.y, size + 2)};
     };
     for (std::size_t i = 0; i < fact.witnesses.size(); ++i)
-        mark(Subject::violation, fact.witnesses[i], placeOf(i), size, std::to_string(fact.witnesses[i]));
+        mark(Subject::violation, fact.witnesses[i], placeOf(i), size,
+             fact.hasNumberedMarks ? std::to_string(fact.witnesses[i]) : "!");
     if (fact.witnesses.empty())
         mark(Subject::difference, 0, placeOf(0), std::max(least, layout.sizes.scaled(9)), "≠");
 }

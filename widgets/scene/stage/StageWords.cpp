@@ -74,7 +74,9 @@ public:
             taken_.push_back(Rect{start.x, start.y, 0, 0}.grown(reach + layout_.sizes.track / 2));
         }
         double y = kFromEdge;
-        if (const double height = frame_.options.committedRow ? drawCommitted() : 0; height > 0)
+        // An audience would take the row for that of the side on which it stands.
+        const bool isAmbiguous = frame_.options.presentation && !facts_.sides.empty();
+        if (const double height = frame_.options.committedRow && !isAmbiguous ? drawCommitted() : 0; height > 0)
             y = kCorner + height + 7;
         drawHint(drawDefects(y));
         if (frame_.partingLine.size() > 1) {
