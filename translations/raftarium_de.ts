@@ -2422,7 +2422,7 @@ Szenario: %3
     </message>
     <message>
         <source>After this you can say why voters look at terms first.</source>
-        <translation>Danach kannst du sagen, warum Wähler zuerst auf die Terms sehen.</translation>
+        <translation>Danach kannst du sagen, warum Wähler zuerst auf die Terme sehen.</translation>
     </message>
     <message>
         <source>Nobody is down</source>
@@ -4233,10 +4233,6 @@ Szenario: %3
         <translation>Prüft die Wahl gemeinsam: S2 hat abgelehnt, aber die Logs von S3 und S4 waren nicht voraus.</translation>
     </message>
     <message>
-        <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5.</source>
-        <translation>Lass abstimmen, zu zweit diskutieren und noch einmal abstimmen. „Ja“ folgt aus allem bisher Gehörten. Zeige als Hinweis auf den letzten Term von S5.</translation>
-    </message>
-    <message>
         <source>A majority holds x=2. Is it safe to commit it?</source>
         <translation>Eine Mehrheit hat x=2. Darf man es committen?</translation>
     </message>
@@ -4861,10 +4857,6 @@ Szenario: %3
         <translation>(a) S1 ist Leader in Term 2 und hat x=2 an Index 2 geschrieben. Das hat nur S2 erreicht: Die Kreuze blockieren die anderen Nachrichten.</translation>
     </message>
     <message>
-        <source>(c) S5 has crashed. S1 is back, and leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has x=4.</source>
-        <translation>(c) S5 ist abgestürzt. S1 ist zurück und Leader in Term 4. Er hat x=2 zu S3 kopiert. Dann wurden seine Nachrichten blockiert, also hat nur S1 x=4.</translation>
-    </message>
-    <message>
         <source>After the last surprise, many expect four again. Have them compare the last terms.</source>
         <translation>Nach der letzten Überraschung erwarten viele wieder vier. Lass die letzten Terms vergleichen.</translation>
     </message>
@@ -4878,7 +4870,7 @@ Szenario: %3
     </message>
     <message>
         <source>Five servers with empty logs. Clients send their commands to S1, the **leader**. The others are **followers**. On the right is each server&apos;s data; terms come later.</source>
-        <translation>Fünf Server mit leeren Logs. Clients senden ihre Befehle an S1, den **Leader**. Die anderen sind **Follower**. Rechts stehen die Daten jedes Servers; Terms kommen später.</translation>
+        <translation>Fünf Server mit leeren Logs. Clients senden ihre Befehle an S1, den **Leader**. Die anderen sind **Follower**. Rechts stehen die Daten jedes Servers; Terme kommen später.</translation>
     </message>
     <message>
         <source>While it lives, the leader keeps sending **heartbeats**. Each one has restarted a follower&apos;s timer, with a new random length.</source>
@@ -4957,10 +4949,6 @@ Szenario: %3
         <translation>(b) S1 ist abgestürzt; sein Log bleibt auf seiner Platte. S5 hat Term 3 mit den Stimmen von S3 und S4 gewonnen. Er hat x=3 an Index 2 geschrieben, was niemanden erreicht hat.</translation>
     </message>
     <message>
-        <source>(e) S1, S2 and S3 hold x=4, and S1 has committed everything up to it. Is that safe? S1 will crash and S5 will campaign, just as before.</source>
-        <translation>(e) S1, S2 und S3 haben x=4, und S1 hat alles bis dorthin committet. Ist das sicher? S1 wird abstürzen und S5 kandidieren, genau wie vorhin.</translation>
-    </message>
-    <message>
         <source>A client has sent x=3. It became an **entry** at index 1 of every log. It is final, or **committed**. Every server executes such entries, in the order of their indexes.</source>
         <translation>Ein Client hat x=3 geschickt. Daraus wurde ein **Eintrag** an Index 1 jedes Logs. Er ist endgültig, also **committet**. Jeder Server führt solche Einträge in der Reihenfolge ihrer Indizes aus.</translation>
     </message>
@@ -5021,12 +5009,8 @@ Szenario: %3
         <translation>S1, S2 und S3 haben Index 2, und er ist committet. S4 und S5 haben ihn verpasst. Bisher stimmen Server ab, ohne auf Logs zu achten, wie der rote Text warnt.</translation>
     </message>
     <message>
-        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So it won the vote, and replaced x=2.</source>
-        <translation>(d) S1 ist erneut abgestürzt. S5 kam zurück. Sein letzter Eintrag, aus Term 3, war neuer als x=2 aus Term 2. Also gewann er die Wahl und ersetzte x=2.</translation>
-    </message>
-    <message>
         <source>Servers compare **the terms of their last entries, and only then the length**. S1&apos;s log ends with term 1, S2&apos;s with term 2.</source>
-        <translation>Server vergleichen **die Terms ihrer letzten Einträge und erst dann die Länge**. Das Log von S1 endet mit Term 1, das von S2 mit Term 2.</translation>
+        <translation>Server vergleichen **die Terme ihrer letzten Einträge und erst dann die Länge**. Das Log von S1 endet mit Term 1, das von S2 mit Term 2.</translation>
     </message>
     <message>
         <source>Back to (c). This time, S2 and S3 will become reachable before S1 crashes. So it will get to copy x=4, an entry of **its own term**.</source>
@@ -5039,6 +5023,34 @@ Szenario: %3
     <message>
         <source>S1 has stepped back to index 2, which matches, and S4 has taken the rest. A leader never overwrites its own log. Every entry passed this check, so **where two logs match, all entries before match too.**</source>
         <translation>S1 ist zu Index 2 zurückgegangen, der passt, und S4 hat den Rest übernommen. Ein Leader überschreibt nie sein eigenes Log. Jeder Eintrag hat diese Prüfung bestanden: **Wo zwei Logs übereinstimmen, stimmen auch alle Einträge davor überein.**</translation>
+    </message>
+    <message>
+        <source>Ask how many may fail: two.</source>
+        <translation>Frage, wie viele ausfallen dürfen: zwei.</translation>
+    </message>
+    <message>
+        <source>(c) S5 has crashed. S1 is back. It lost one election, and now leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has x=4.</source>
+        <translation>(c) S5 ist abgestürzt. S1 ist zurück, verlor eine Wahl und führt nun Term 4. Er hat x=2 zu S3 kopiert. Dann wurden seine Nachrichten blockiert, also hat nur S1 x=4.</translation>
+    </message>
+    <message>
+        <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5. A server that comes back loses its first try, because the others have already voted in that term.</source>
+        <translation>Lass abstimmen, zu zweit diskutieren und noch einmal abstimmen. „Ja“ folgt aus allem bisher Gehörten. Zeige als Hinweis auf den letzten Term von S5. Wer zurückkommt, verliert den ersten Versuch, weil die anderen in diesem Term schon abgestimmt haben.</translation>
+    </message>
+    <message>
+        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So it won at its second try, and replaced x=2.</source>
+        <translation>(d) S1 ist erneut abgestürzt. S5 kam zurück. Sein letzter Eintrag, aus Term 3, war neuer als x=2 aus Term 2. Also gewann er im zweiten Versuch und ersetzte x=2.</translation>
+    </message>
+    <message>
+        <source>(e) S1, S2 and S3 hold x=4, and S1 has committed everything up to it. Is that safe? S1 will crash and S5 will campaign twice, just as before.</source>
+        <translation>(e) S1, S2 und S3 haben x=4, und S1 hat alles bis dorthin committet. Ist das sicher? S1 wird abstürzen und S5 zweimal kandidieren, wie vorhin.</translation>
+    </message>
+    <message>
+        <source>How many votes will S5 get at its second try, its own included?</source>
+        <translation>Wie viele Stimmen bekommt S5 beim zweiten Versuch, die eigene mitgezählt?</translation>
+    </message>
+    <message>
+        <source>- An entry is drawn dashed until it is committed, and dark while its server knows that it is.</source>
+        <translation>- Ein Eintrag ist gestrichelt, bis er committet ist, und dunkel, solange sein Server das weiß.</translation>
     </message>
 </context>
 <context>
@@ -5229,7 +5241,7 @@ Szenario: %3
     </message>
     <message>
         <source>A server is a follower, a candidate or the leader. Terms number the elections, so that everybody can tell what is out of date.</source>
-        <translation>Ein Server ist Follower, Kandidat oder Leader. Terms nummerieren die Wahlen, damit jeder erkennt, was veraltet ist.</translation>
+        <translation>Ein Server ist Follower, Kandidat oder Leader. Terme nummerieren die Wahlen, damit jeder erkennt, was veraltet ist.</translation>
     </message>
     <message>
         <source>A follower sends clients to the leader</source>
@@ -5237,7 +5249,7 @@ Szenario: %3
     </message>
     <message>
         <source>A server can miss whole terms</source>
-        <translation>Ein Server kann ganze Terms verpassen</translation>
+        <translation>Ein Server kann ganze Terme verpassen</translation>
     </message>
     <message>
         <source>A server that sees a higher term adopts it, and becomes a follower</source>
@@ -5577,7 +5589,7 @@ Szenario: %3
     </message>
     <message>
         <source>Committing entries of earlier terms</source>
-        <translation>Einträge früherer Terms committen</translation>
+        <translation>Einträge früherer Terme committen</translation>
     </message>
     <message>
         <source>A leader counts copies only of entries of its own term. Older entries are committed along with those.</source>
@@ -5853,7 +5865,7 @@ Szenario: %3
     </message>
     <message>
         <source>Figure 13: later entries stay, and old terms are refused</source>
-        <translation>Abbildung 13: Spätere Einträge bleiben, und alte Terms werden abgelehnt</translation>
+        <translation>Abbildung 13: Spätere Einträge bleiben, und alte Terme werden abgelehnt</translation>
     </message>
     <message>
         <source>How does the leader know who needs a snapshot?</source>
@@ -6110,6 +6122,18 @@ Szenario: %3
     <message>
         <source>The paper finds that shorter timeouts bring a leader sooner, down to 12 to 24 ms. The run shows the trouble below that.</source>
         <translation>Laut Paper bringen kürzere Timeouts früher einen Leader, bis hinab zu 12 bis 24 ms. Der Lauf zeigt die Probleme darunter.</translation>
+    </message>
+    <message>
+        <source>This run switches that rule off, and a committed entry is lost.</source>
+        <translation>Dieser Lauf schaltet die Regel aus, und ein committeter Eintrag geht verloren.</translation>
+    </message>
+    <message>
+        <source>This run tries the other order. A server that votes first refuses the entry, so the entry is not committed.</source>
+        <translation>Dieser Lauf probiert die andere Reihenfolge. Ein Server, der zuerst abstimmt, lehnt den Eintrag ab; also wird der Eintrag nicht committet.</translation>
+    </message>
+    <message>
+        <source>A server cannot know in time whether a configuration is committed, so it uses the latest one in its log.</source>
+        <translation>Ein Server erfährt nicht rechtzeitig, ob eine Konfiguration committet ist. Also nutzt er die neueste in seinem Log.</translation>
     </message>
 </context>
 <context>
@@ -6723,7 +6747,7 @@ Szenario: %3
     </message>
     <message>
         <source>Logs from a table</source>
-        <translation>Logs aus einer Tabelle</translation>
+        <translation>Logs von der Tafel</translation>
     </message>
     <message>
         <source>The servers start with these logs: %1.</source>
@@ -6771,7 +6795,7 @@ Szenario: %3
     </message>
     <message>
         <source>Any later terms</source>
-        <translation>Spätere Terms möglich</translation>
+        <translation>Spätere Terme möglich</translation>
     </message>
 </context>
 <context>
@@ -6826,7 +6850,7 @@ Szenario: %3
     </message>
     <message>
         <source>Type a term, then Space for the next cell and Enter for the next row; or paste lines such as “S1: 1 1 2”. L makes the leader, S stops a server, C commits up to here. ? asks which terms fit, and * leaves the rest of a row unknown.</source>
-        <translation>Tippe einen Term, dann die Leertaste für die nächste Zelle und Enter für die nächste Zeile; oder füge Zeilen wie „S1: 1 1 2“ ein. L macht den Leader, S stoppt einen Server, C committet bis hierher. ? fragt, welche Terms passen, und * lässt den Rest einer Zeile offen.</translation>
+        <translation>Tippe einen Term, dann die Leertaste für die nächste Zelle und Enter für die nächste Zeile; oder füge Zeilen wie „S1: 1 1 2“ ein. L macht den Leader, S stoppt einen Server, C committet bis hierher. ? fragt, welche Terme passen, und * lässt den Rest einer Zeile offen.</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -8322,10 +8346,6 @@ Szenario: %3
         <extracomment>Seconds of a video</extracomment>
         <translation>%1 von %2 s</translation>
     </message>
-    <message>
-        <source>Type a heading, or it is “Raft”</source>
-        <translation>Ohne Eingabe: „Raft“</translation>
-    </message>
 </context>
 <context>
     <name>raftarium::ExportJob</name>
@@ -8873,7 +8893,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>stop leader</source>
-        <translation>Leader stoppen</translation>
+        <translation>Leader anhalten</translation>
     </message>
 </context>
 <context>
@@ -10677,10 +10697,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Dieser Moment kommt nicht.</translation>
     </message>
     <message>
-        <source>Nobody leads at that moment. Choose another one under “Revealed”.</source>
-        <translation>In diesem Moment gibt es keinen Leader. Wähle unter „Aufgelöst“ einen anderen.</translation>
-    </message>
-    <message>
         <source>&lt;b&gt;%1&lt;/b&gt;, after event %2</source>
         <translation>&lt;b&gt;%1&lt;/b&gt;, nach Ereignis %2</translation>
     </message>
@@ -10691,6 +10707,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>after event %1</source>
         <translation>nach Ereignis %1</translation>
+    </message>
+    <message>
+        <source>Nobody leads at that moment. Choose another moment under “Revealed”.</source>
+        <translation>In diesem Moment gibt es keinen Leader. Wähle unter „Aufgelöst“ einen anderen Moment.</translation>
     </message>
 </context>
 <context>
@@ -11440,7 +11460,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>Heal all</source>
-        <translation>Alles wiederherstellen</translation>
+        <translation>Netz reparieren</translation>
     </message>
     <message>
         <source>Log format…</source>
@@ -11849,6 +11869,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>New lecture</source>
         <translation>Neue Vorlesung</translation>
+    </message>
+    <message>
+        <source>New exam…</source>
+        <translation>Neue Klausur…</translation>
     </message>
 </context>
 <context>
@@ -13669,7 +13693,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>S3 lacks the last entry, which is of the same term as the one before. S2 compares only the terms and votes for S3: Leader Completeness is broken (§5.4.1).</source>
-        <translation>S3 fehlt der letzte Eintrag, der aus demselben Term ist wie der davor. S2 vergleicht nur die Terms und stimmt für S3: Leader Completeness ist verletzt (§5.4.1).</translation>
+        <translation>S3 fehlt der letzte Eintrag, der aus demselben Term ist wie der davor. S2 vergleicht nur die Terme und stimmt für S3: Leader Completeness ist verletzt (§5.4.1).</translation>
     </message>
     <message>
         <source>x=2 is committed: S1 and S2 hold it, S3 does not</source>
@@ -14873,11 +14897,11 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>Figure 5: four terms, one without a leader</source>
-        <translation>Abbildung 5: vier Terms, einer ohne Leader</translation>
+        <translation>Abbildung 5: vier Terme, einer ohne Leader</translation>
     </message>
     <message>
         <source>Read the timeline under the stage: each term begins with an election. Terms 1, 2 and 4 get a leader, and term 3 gets none (§5.1).</source>
-        <translation>Lies die Zeitleiste unter der Bühne: Jeder Term beginnt mit einer Wahl. Die Terms 1, 2 und 4 bekommen einen Leader, Term 3 nicht (§5.1).</translation>
+        <translation>Lies die Zeitleiste unter der Bühne: Jeder Term beginnt mit einer Wahl. Die Terme 1, 2 und 4 bekommen einen Leader, Term 3 nicht (§5.1).</translation>
     </message>
     <message>
         <source>S3 and S4 split the votes: term 3 has no leader</source>
@@ -19540,7 +19564,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>Press H, or “Heal all” at the top.</source>
-        <translation>Drücke H oder oben „Alles wiederherstellen“.</translation>
+        <translation>Drücke H oder oben „Netz reparieren“.</translation>
     </message>
     <message>
         <source>Click %1 and press S.</source>
@@ -19864,7 +19888,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>Heal all</source>
-        <translation>Alles wiederherstellen</translation>
+        <translation>Netz reparieren</translation>
     </message>
     <message>
         <source>Undo</source>
@@ -23687,7 +23711,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>the terms</source>
-        <translation>die Terms</translation>
+        <translation>die Terme</translation>
     </message>
     <message>
         <source>who votes for whom</source>
@@ -24619,15 +24643,15 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>As things stand, %1 could win.</source>
-        <translation>So, wie die Dinge stehen, ist ein Sieg von %1 möglich.</translation>
+        <translation>So, wie die Dinge stehen, ist ein Sieg möglich für %1.</translation>
     </message>
     <message>
         <source>After catching up, %1 could win.</source>
-        <translation>Nach dem Aufholen ist ein Sieg von %1 möglich.</translation>
+        <translation>Nach dem Aufholen ist ein Sieg möglich für %1.</translation>
     </message>
     <message>
         <source>After repairs, %1 could win.</source>
-        <translation>Nach Reparaturen ist ein Sieg von %1 möglich.</translation>
+        <translation>Nach Reparaturen ist ein Sieg möglich für %1.</translation>
     </message>
     <message>
         <source>For example:</source>
@@ -25890,7 +25914,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>What does this change cost?</source>
-        <translation>Was kostet diese Änderung?</translation>
+        <translation>Welche Folge hat diese Änderung?</translation>
     </message>
     <message>
         <source>Level 1: easy</source>
@@ -26034,7 +26058,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>Raft as in Figure 2. Entries are written as their terms. The message may have been delayed.</source>
-        <translation>Raft wie in Abbildung 2. Einträge sind als ihre Terms geschrieben. Die Nachricht kann verspätet sein.</translation>
+        <translation>Raft wie in Abbildung 2. Einträge sind als ihre Terme geschrieben. Die Nachricht kann verspätet sein.</translation>
     </message>
     <message>
         <source>A server may vote for several candidates in one term.</source>
@@ -26238,7 +26262,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>Later terms may have begun, unless you add “no term after”.</source>
-        <translation>Spätere Terms können begonnen haben, außer du ergänzt „kein Term nach“.</translation>
+        <translation>Spätere Terme können begonnen haben, außer du ergänzt „kein Term nach“.</translation>
     </message>
     <message>
         <source>Not every combination need fit.</source>
@@ -26926,7 +26950,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>That would break %1.</source>
-        <translation>Das würde %1 verletzen.</translation>
+        <translation>Diese Logs würden %1 verletzen.</translation>
     </message>
     <message>
         <source>S%1 wins term %2 with the votes of %4, and ends it with the log %3.</source>
@@ -26994,11 +27018,11 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>Term %6 is new to S2, so it adopts that term, in which it has not voted yet.</source>
-        <translation>Term %6 ist neu für S2. Er übernimmt ihn und hat darin noch nicht gestimmt.</translation>
+        <translation>Term %6 ist neu für S2. Er übernimmt ihn und hat darin noch keine Stimme abgegeben.</translation>
     </message>
     <message>
         <source>S2 has not voted in term %7 yet.</source>
-        <translation>S2 hat in Term %7 noch nicht gestimmt.</translation>
+        <translation>S2 hat in Term %7 noch keine Stimme abgegeben.</translation>
     </message>
     <message>
         <source>S2 has voted for S1 in term %7, and may say so again.</source>
@@ -27026,7 +27050,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>S2 is a follower in term %1, and has not voted in that term.</source>
-        <translation>S2 ist Follower in Term %1 und hat in diesem Term nicht gestimmt.</translation>
+        <translation>S2 ist Follower in Term %1 und hat in diesem Term keine Stimme abgegeben.</translation>
     </message>
     <message>
         <source>What does S2 answer, and what are its log and its commitIndex then?</source>
@@ -27174,7 +27198,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>In the end, a majority reach each other. The other servers may still run, and each of their links either works in both directions or is cut.</source>
-        <translation>Am Ende erreicht eine Mehrheit einander. Die anderen Server können weiterlaufen, und jede ihrer Verbindungen funktioniert in beide Richtungen oder ist getrennt.</translation>
+        <translation>Irgendwann können die Server einer Mehrheit wieder miteinander kommunizieren. Die anderen Server können weiterlaufen, und jede ihrer Verbindungen funktioniert in beide Richtungen oder ist getrennt.</translation>
     </message>
     <message>
         <source>Each count has a margin of chance of ±%1, at 95% confidence.</source>
@@ -27824,7 +27848,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>The terms in the logs; a snapshot covers those in brackets:</source>
-        <translation>Die Terms in den Logs; die in Klammern deckt ein Snapshot ab:</translation>
+        <translation>Die Terme in den Logs; die in Klammern deckt ein Snapshot ab:</translation>
     </message>
     <message>
         <source>%1 did not hold.</source>
@@ -27937,6 +27961,50 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>With its own vote, it wins as soon as enough of these replies have arrived.</source>
         <translation>Mit seiner eigenen Stimme gewinnt er, sobald genug dieser Antworten angekommen sind.</translation>
+    </message>
+    <message>
+        <source>%2 gets the vote of %1 with a false request: it gives %3 as its lastLogTerm, but its log ends in term %4.</source>
+        <translation>%2 bekommt die Stimme von %1 mit einer falschen Anfrage: Er nennt %3 als lastLogTerm, aber sein Log endet in Term %4.</translation>
+    </message>
+    <message>
+        <source>Raft with a broken network</source>
+        <translation>Raft bei gestörtem Netz</translation>
+    </message>
+    <message>
+        <source>Raft when a server fails</source>
+        <translation>Raft beim Ausfall eines Servers</translation>
+    </message>
+    <message>
+        <source>Log replication in Raft</source>
+        <translation>Log-Replikation in Raft</translation>
+    </message>
+    <message>
+        <source>Leader election in Raft</source>
+        <translation>Die Wahl des Leaders in Raft</translation>
+    </message>
+    <message>
+        <source>the number below each name is the term</source>
+        <translation>die Zahl unter jedem Namen ist der Term</translation>
+    </message>
+    <message>
+        <source>✓ counts the votes that have reached it</source>
+        <translation>✓ zählt die Stimmen, die ihn erreicht haben</translation>
+    </message>
+    <message>
+        <source>Without its heartbeats, the election timers run down.</source>
+        <translation>Ohne seine Heartbeats laufen die Wahltimer ab.</translation>
+    </message>
+    <message>
+        <source>It does not wait for more replies.</source>
+        <translation>Er wartet nicht auf weitere Antworten.</translation>
+    </message>
+    <message>
+        <source>Its heartbeats restart the others&apos; election timers, the grey arcs.</source>
+        <translation>Seine Heartbeats starten die Wahltimer der anderen neu: die grauen Bögen.</translation>
+    </message>
+    <message>
+        <source>Vote denied</source>
+        <translation>Stimme verweigert</translation>
     </message>
 </context>
 </TS>

@@ -45,7 +45,7 @@
     </message>
     <message>
         <source>C-old counts until you leave the joint configuration.</source>
-        <translation>在你退出联合配置之前，C-old 一直有效。</translation>
+        <translation>在你结束联合配置之前，C-old 一直有效。</translation>
     </message>
     <message>
         <source>Learners: %1.</source>
@@ -4226,10 +4226,6 @@ Scenario: %3
         <translation>和大家一起检查这次选举：S2 拒绝了，但 S3 和 S4 的日志并不领先。</translation>
     </message>
     <message>
-        <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5.</source>
-        <translation>让大家举手投票，两人一组讨论，再投一次。按目前所学，答案似乎是“是”。可以指出 S5 最后的任期作为提示。</translation>
-    </message>
-    <message>
         <source>A majority holds x=2. Is it safe to commit it?</source>
         <translation>多数派都有 x=2。现在提交它安全吗？</translation>
     </message>
@@ -4854,10 +4850,6 @@ Scenario: %3
         <translation>(a) S1 是任期 2 的领导者，在索引 2 写入了 x=2。它只传到了 S2：叉号拦下了其他消息。</translation>
     </message>
     <message>
-        <source>(c) S5 has crashed. S1 is back, and leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has x=4.</source>
-        <translation>(c) S5 崩溃了。S1 回来，成为任期 4 的领导者。它把 x=2 复制给了 S3。随后它的消息被拦截，所以只有 S1 有 x=4。</translation>
-    </message>
-    <message>
         <source>After the last surprise, many expect four again. Have them compare the last terms.</source>
         <translation>经过刚才的意外，很多人以为又是四票。让他们比较最后的任期。</translation>
     </message>
@@ -4950,10 +4942,6 @@ Scenario: %3
         <translation>(b) S1 崩溃了，日志仍在它的磁盘上。S5 靠 S3 和 S4 的选票赢得任期 3。它在索引 2 写入 x=3，但没有传给任何服务器。</translation>
     </message>
     <message>
-        <source>(e) S1, S2 and S3 hold x=4, and S1 has committed everything up to it. Is that safe? S1 will crash and S5 will campaign, just as before.</source>
-        <translation>(e) S1、S2、S3 持有 x=4，S1 已提交到它为止的全部条目。这安全吗？和刚才一样，S1 将崩溃，S5 将参选。</translation>
-    </message>
-    <message>
         <source>A client has sent x=3. It became an **entry** at index 1 of every log. It is final, or **committed**. Every server executes such entries, in the order of their indexes.</source>
         <translation>客户端发来了 x=3。它成为每份日志索引 1 处的**条目**。它已成定局，即**已提交**。每台服务器都按索引顺序执行这样的条目。</translation>
     </message>
@@ -5014,10 +5002,6 @@ Scenario: %3
         <translation>S1、S2、S3 持有索引 2，它已提交。S4 和 S5 错过了它。正如红字所警告的，到目前为止服务器投票时不看日志。</translation>
     </message>
     <message>
-        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So it won the vote, and replaced x=2.</source>
-        <translation>(d) S1 再次崩溃。S5 回来了。它最后的条目属于任期 3，比任期 2 的 x=2 更新。所以它赢得了投票，并替换了 x=2。</translation>
-    </message>
-    <message>
         <source>Servers compare **the terms of their last entries, and only then the length**. S1&apos;s log ends with term 1, S2&apos;s with term 2.</source>
         <translation>服务器**先比较最后一个条目的任期，再比较长度**。S1 的日志以任期 1 结尾，S2 的以任期 2 结尾。</translation>
     </message>
@@ -5032,6 +5016,34 @@ Scenario: %3
     <message>
         <source>S1 has stepped back to index 2, which matches, and S4 has taken the rest. A leader never overwrites its own log. Every entry passed this check, so **where two logs match, all entries before match too.**</source>
         <translation>S1 退回到相符的索引 2，S4 接收了其余部分。领导者从不覆盖自己的日志。每个条目都通过了这项检查，所以**两份日志在哪里一致，之前的所有条目也一致。**</translation>
+    </message>
+    <message>
+        <source>Ask how many may fail: two.</source>
+        <translation>问一问最多可以坏几台：两台。</translation>
+    </message>
+    <message>
+        <source>(c) S5 has crashed. S1 is back. It lost one election, and now leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has x=4.</source>
+        <translation>(c) S5 崩溃了。S1 回来，输掉一次选举后成为任期 4 的领导者。它把 x=2 复制给了 S3。随后它的消息被拦截，所以只有 S1 有 x=4。</translation>
+    </message>
+    <message>
+        <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5. A server that comes back loses its first try, because the others have already voted in that term.</source>
+        <translation>让大家举手投票，两人一组讨论，再投一次。按目前所学，答案似乎是“是”。可以指出 S5 最后的任期作为提示。回来的服务器第一次参选会失败，因为其他服务器在那个任期已经投过票。</translation>
+    </message>
+    <message>
+        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So it won at its second try, and replaced x=2.</source>
+        <translation>(d) S1 再次崩溃。S5 回来了。它最后的条目属于任期 3，比任期 2 的 x=2 更新。所以它第二次参选时获胜，并替换了 x=2。</translation>
+    </message>
+    <message>
+        <source>(e) S1, S2 and S3 hold x=4, and S1 has committed everything up to it. Is that safe? S1 will crash and S5 will campaign twice, just as before.</source>
+        <translation>(e) S1、S2、S3 持有 x=4，S1 已提交到它为止的全部条目。这安全吗？和刚才一样，S1 将崩溃，S5 将参选两次。</translation>
+    </message>
+    <message>
+        <source>How many votes will S5 get at its second try, its own included?</source>
+        <translation>连同自己的一票，S5 第二次参选会得到几票？</translation>
+    </message>
+    <message>
+        <source>- An entry is drawn dashed until it is committed, and dark while its server knows that it is.</source>
+        <translation>- 条目在提交前画成虚线；服务器知道它已提交时画成深色。</translation>
     </message>
 </context>
 <context>
@@ -5526,7 +5538,7 @@ Scenario: %3
     </message>
     <message>
         <source>A server votes only for a log that is at least as up to date as its own.</source>
-        <translation>服务器只投票给至少和自己一样新的日志。</translation>
+        <translation>服务器只投票给日志至少和自己一样新的候选人。</translation>
     </message>
     <message>
         <source>Voters refuse a candidate whose log is behind</source>
@@ -5534,7 +5546,7 @@ Scenario: %3
     </message>
     <message>
         <source>Up to date means the later last term, and then the longer log</source>
-        <translation>“更新”是指最后任期更晚，其次是日志更长</translation>
+        <translation>日志“较新”是指最后的任期更大，其次是日志更长</translation>
     </message>
     <message>
         <source>With Figure 7&apos;s leader gone, who can be elected?</source>
@@ -6104,6 +6116,18 @@ Scenario: %3
         <source>The paper finds that shorter timeouts bring a leader sooner, down to 12 to 24 ms. The run shows the trouble below that.</source>
         <translation>论文发现，超时越短，领导者选出得越快，直到 12 到 24 ms 为止。这次运行展示了更短时的麻烦。</translation>
     </message>
+    <message>
+        <source>This run switches that rule off, and a committed entry is lost.</source>
+        <translation>这里省去了这条规则，结果丢失了一个已提交的条目。</translation>
+    </message>
+    <message>
+        <source>This run tries the other order. A server that votes first refuses the entry, so the entry is not committed.</source>
+        <translation>这里尝试相反的顺序。先投票的服务器会拒绝该条目，所以该条目不会被提交。</translation>
+    </message>
+    <message>
+        <source>A server cannot know in time whether a configuration is committed, so it uses the latest one in its log.</source>
+        <translation>服务器无法及时知道配置是否已提交，所以它使用自己日志中最新的配置。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::AboutDialog</name>
@@ -6494,7 +6518,7 @@ Scenario: %3
     </message>
     <message>
         <source>Leave the joint configuration</source>
-        <translation>退出联合配置</translation>
+        <translation>结束联合配置</translation>
     </message>
     <message>
         <source>No leader is in a joint configuration now</source>
@@ -7324,7 +7348,7 @@ Scenario: %3
     </message>
     <message>
         <source>Leave the joint configuration only when asked to</source>
-        <translation>收到指令才退出联合配置</translation>
+        <translation>收到指令才结束联合配置</translation>
     </message>
     <message>
         <source>Change configuration</source>
@@ -7384,7 +7408,7 @@ Scenario: %3
     </message>
     <message>
         <source>Then use “Leave the joint configuration” in the Cluster menu</source>
-        <translation>之后使用“集群”菜单中的“退出联合配置”</translation>
+        <translation>之后使用“集群”菜单中的“结束联合配置”</translation>
     </message>
     <message>
         <source>Change</source>
@@ -8306,10 +8330,6 @@ Scenario: %3
         <source>%1 of %2 s</source>
         <extracomment>Seconds of a video</extracomment>
         <translation>第 %1 秒，共 %2 秒</translation>
-    </message>
-    <message>
-        <source>Type a heading, or it is “Raft”</source>
-        <translation>不填则为“Raft”</translation>
     </message>
 </context>
 <context>
@@ -10657,10 +10677,6 @@ Click to go to the event that wrote it.</source>
         <translation>永远不会到达那个时刻。</translation>
     </message>
     <message>
-        <source>Nobody leads at that moment. Choose another one under “Revealed”.</source>
-        <translation>那个时刻没有领导者。请在“揭晓”中另选一个时刻。</translation>
-    </message>
-    <message>
         <source>&lt;b&gt;%1&lt;/b&gt;, after event %2</source>
         <translation>&lt;b&gt;%1&lt;/b&gt;，在事件 %2 之后</translation>
     </message>
@@ -10671,6 +10687,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>after event %1</source>
         <translation>事件 %1 之后</translation>
+    </message>
+    <message>
+        <source>Nobody leads at that moment. Choose another moment under “Revealed”.</source>
+        <translation>那一刻没有领导者。请在“揭晓”中另选一个时刻。</translation>
     </message>
 </context>
 <context>
@@ -11820,6 +11840,10 @@ Click to go to the event that wrote it.</source>
         <source>New lecture</source>
         <translation>新建讲义</translation>
     </message>
+    <message>
+        <source>New exam…</source>
+        <translation>新建试卷…</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::WhyPanel</name>
@@ -12095,7 +12119,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: an answer before the entry is committed</source>
-        <translation>省去规则：条目还没提交就回复</translation>
+        <translation>省去规则后：条目还没提交就回复</translation>
     </message>
     <message>
         <source>S1 is cut off. It tells its client that x=1 is done as soon as it is in its own log. S2 leads and knows nothing of it: Linearizability is broken (§5.3, §8).</source>
@@ -12111,7 +12135,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: followers answer before they write</source>
-        <translation>省去规则：跟随者先回复再写盘</translation>
+        <translation>省去规则后：跟随者先回复再写盘</translation>
     </message>
     <message>
         <source>Writing takes 100 ms. S2 says yes at once, S1 counts it, and S2 crashes before its disk has the entry: a committed entry is lost, and Leader Completeness is broken (Figure 2, persistent state).</source>
@@ -12131,7 +12155,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: any request restarts the timer</source>
-        <translation>省去规则：任何请求都会重置计时器</translation>
+        <translation>省去规则后：任何请求都会重置计时器</translation>
     </message>
     <message>
         <source>S3 lacks an entry and cannot win. Its clock is fast, so it asks often, and each time S2 restarts its timer. S2 could win, but never tries (§5.2).</source>
@@ -12147,7 +12171,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: any success covers all entries</source>
-        <translation>省去规则：任何成功回复都算确认了全部条目</translation>
+        <translation>省去规则后：任何成功回复都算确认了全部条目</translation>
     </message>
     <message>
         <source>S2 accepts a heartbeat. S1 takes that as a yes to x=1, which it has appended meanwhile and which has reached nobody: Leader Completeness is broken (§5.3; Leaders 3).</source>
@@ -12163,7 +12187,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: new entries always go to the end</source>
-        <translation>省去规则：新条目总是放到末尾</translation>
+        <translation>省去规则后：新条目总是放到末尾</translation>
     </message>
     <message>
         <source>S3 and S1 have different entries at index 2. S3 keeps its own and puts S1&apos;s after it: index 3 is the same in both logs, index 2 is not, and Log Matching is broken (§5.3; AppendEntries, receiver 4).</source>
@@ -12179,7 +12203,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: entries are executed before they are committed</source>
-        <translation>省去规则：条目还没提交就执行</translation>
+        <translation>省去规则后：条目还没提交就执行</translation>
     </message>
     <message>
         <source>S1 is cut off and executes x=1 at once. S2 and S3 commit x=2 at the same index: State Machine Safety is broken (§5.3; All servers 1).</source>
@@ -12231,7 +12255,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: two changes at once</source>
-        <translation>省去规则：同时进行两次变更</translation>
+        <translation>省去规则后：同时进行两次变更</translation>
     </message>
     <message>
         <source>S1 removes S5, and S4 before that is committed. S1 and S2 alone commit both, while S3, S4 and S5 know of neither change: Leader Completeness is broken (dissertation, section 4.1).</source>
@@ -12263,7 +12287,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a follower commits all that it holds</source>
-        <translation>省去规则：跟随者提交自己持有的全部条目</translation>
+        <translation>省去规则后：跟随者提交自己持有的全部条目</translation>
     </message>
     <message>
         <source>S3 has two entries left over from an old leader. A heartbeat confirms only index 1 and says that the leader has committed up to 3, and S3 applies its own: State Machine Safety is broken (Figure 2; AppendEntries, receiver 5).</source>
@@ -12303,7 +12327,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: log length counts before the term</source>
-        <translation>省去规则：先比日志长度，再比任期</translation>
+        <translation>省去规则后：先比日志长度，再比任期</translation>
     </message>
     <message>
         <source>S2 and S3 look at the length of a log first. The five old entries of S1 win over the three of S2, the last of which is committed: Leader Completeness is broken (§5.4.1).</source>
@@ -12319,7 +12343,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: the longer log wins</source>
-        <translation>省去规则：日志更长者获胜</translation>
+        <translation>省去规则后：日志更长者获胜</translation>
     </message>
     <message>
         <source>S1 has five entries of term 1, and most were never committed. S2 and S3 have shorter logs with committed entries, and still vote for S1: Leader Completeness is broken (§5.4.1).</source>
@@ -12335,7 +12359,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: the length of a log does not count</source>
-        <translation>省去规则：不看日志长度</translation>
+        <translation>省去规则后：不看日志长度</translation>
     </message>
     <message>
         <source>S3 lacks the last entry, which is of the same term as the one before. S2 compares only the terms and votes for S3: Leader Completeness is broken (§5.4.1).</source>
@@ -12383,7 +12407,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a vote that arrives twice counts twice</source>
-        <translation>省去规则：选票送达两次就算两票</translation>
+        <translation>省去规则后：选票送达两次就算两票</translation>
     </message>
     <message>
         <source>S1 reaches only S2, whose vote the network delivers twice. S1 counts three votes of five, while S3 has a real majority: Election Safety is broken (§5.2).</source>
@@ -12403,7 +12427,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a leader that leaves counts itself</source>
-        <translation>省去规则：即将离开的领导者把自己算上</translation>
+        <translation>省去规则后：即将离开的领导者把自己算上</translation>
     </message>
     <message>
         <source>S1 leaves the cluster, but still counts its own log. Of the servers that stay, only S2 holds x=2: Leader Completeness is broken (§6).</source>
@@ -12423,7 +12447,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a learner&apos;s copy counts</source>
-        <translation>省去规则：学习者的副本也算数</translation>
+        <translation>省去规则后：学习者的副本也算数</translation>
     </message>
     <message>
         <source>S4 only learns. S1 counts its copy of x=1 like a voter&apos;s, and S2 and S3, who vote, have none: Leader Completeness is broken (§6).</source>
@@ -12435,7 +12459,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: an old answer counts</source>
-        <translation>省去规则：旧回复也算数</translation>
+        <translation>省去规则后：旧回复也算数</translation>
     </message>
     <message>
         <source>S2 acknowledged entries of S1 in term 1, which have been replaced since. The answer arrives when S1 leads again, and counts for the new ones: Leader Completeness is broken (§5.1, §5.5).</source>
@@ -12463,7 +12487,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: an old vote counts</source>
-        <translation>省去规则：旧选票也算数</translation>
+        <translation>省去规则后：旧选票也算数</translation>
     </message>
     <message>
         <source>The answer of S2 to S1 is delayed, and S1 tries again in term 2, which S3 wins. Then the old vote of S2 arrives, and S1 counts it: Election Safety is broken (§5.1, §5.2).</source>
@@ -12483,7 +12507,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: one majority of two is enough</source>
-        <translation>省去规则：两个多数派有一个就够</translation>
+        <translation>省去规则后：两个多数派有一个就够</translation>
     </message>
     <message>
         <source>In the joint configuration, S1 counts only the new servers. The old ones, S2 and S3, have not heard of it and elect S2: Leader Completeness is broken (§6).</source>
@@ -12503,7 +12527,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: every AppendEntries truncates the log</source>
-        <translation>省去规则：每条 AppendEntries 都截断日志</translation>
+        <translation>省去规则后：每条 AppendEntries 都截断日志</translation>
     </message>
     <message>
         <source>A copy of the first AppendEntries is late. When it arrives, S2 deletes what it has acknowledged since, and S1 has counted it: Leader Completeness is broken (§5.3; AppendEntries, receiver 3).</source>
@@ -12579,7 +12603,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a leader deletes its own entries</source>
-        <translation>省去规则：领导者删除自己的条目</translation>
+        <translation>省去规则后：领导者删除自己的条目</translation>
     </message>
     <message>
         <source>S1 has appended x=1 and reaches nobody. At its next heartbeat it deletes the entry, instead of sending it again: Leader Append-Only is broken (§5.3; Leaders 2).</source>
@@ -12595,7 +12619,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a candidate that asks again is denied</source>
-        <translation>省去规则：候选人再次请求会被拒绝</translation>
+        <translation>省去规则后：候选人再次请求会被拒绝</translation>
     </message>
     <message>
         <source>S2 votes for S1, and the answer is lost. S1 asks again, and S2 says no: it has already voted, for S1. With S3 down, nobody leads (§5.2, §5.5).</source>
@@ -12979,7 +13003,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a candidate gives its own vote away</source>
-        <translation>省去规则：候选人把自己的票又投给别人</translation>
+        <translation>省去规则后：候选人把自己的票又投给别人</translation>
     </message>
     <message>
         <source>S1 and S3 count themselves and still vote for each other. Both win term 1: Election Safety is broken (§5.2; Candidates 1).</source>
@@ -12995,7 +13019,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a term does not survive a crash</source>
-        <translation>省去规则：任期在崩溃后丢失</translation>
+        <translation>省去规则后：任期在崩溃后丢失</translation>
     </message>
     <message>
         <source>S2 votes for S1 in term 1 and crashes. It comes back in term 0, so term 1 is new to it, and it votes again: Election Safety is broken (Figure 2, persistent state).</source>
@@ -13075,7 +13099,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: half of the votes are enough</source>
-        <translation>省去规则：半数选票就够</translation>
+        <translation>省去规则后：半数选票就够</translation>
     </message>
     <message>
         <source>S1 wins with two of five votes, and S3 with the other three: Election Safety is broken (§5.2; Candidates 2).</source>
@@ -13091,7 +13115,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a heartbeat clears the vote</source>
-        <translation>省去规则：心跳会清除投票记录</translation>
+        <translation>省去规则后：心跳会清除投票记录</translation>
     </message>
     <message>
         <source>S2 votes for S1. S1 wins, and its heartbeat makes S2 forget the vote, so that S3 gets it too, in the same term: Election Safety is broken (§5.2).</source>
@@ -13123,7 +13147,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a yes from a lower term is ignored</source>
-        <translation>省去规则：忽略来自较低任期的同意</translation>
+        <translation>省去规则后：忽略来自较低任期的同意</translation>
     </message>
     <message>
         <source>S1 is in term 5, the others are in term 1. They would vote for S1 and say so, each in its own term. S1 ignores what is below term 5, however often it asks (dissertation, section 9.6).</source>
@@ -13139,7 +13163,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a candidate ignores the leader</source>
-        <translation>省去规则：候选人不理会领导者</translation>
+        <translation>省去规则后：候选人不理会领导者</translation>
     </message>
     <message>
         <source>S1 leads term 2 with the vote of S2. S3, a candidate of the same term, hears from S1 and stays one. Its next request deposes S1, and nobody leads (§5.2; Candidates 3).</source>
@@ -13179,7 +13203,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: entries after a conflict stay</source>
-        <translation>省去规则：保留冲突之后的条目</translation>
+        <translation>省去规则后：保留冲突之后的条目</translation>
     </message>
     <message>
         <source>S3 replaces the entry at index 2 with S1&apos;s, but keeps its old entry at index 3. S2 still has both old entries: Log Matching is broken (§5.3; AppendEntries, receiver 3).</source>
@@ -13267,7 +13291,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a higher term does not depose a leader</source>
-        <translation>省去规则：更高的任期不会推翻领导者</translation>
+        <translation>省去规则后：更高的任期不会推翻领导者</translation>
     </message>
     <message>
         <source>S2 begins term 2. S1 adopts that term and stays leader, and S2 is elected: term 2 has two leaders, and Election Safety is broken (§5.1; All servers 2).</source>
@@ -13307,7 +13331,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a learner never votes</source>
-        <translation>省去规则：学习者从不投票</translation>
+        <translation>省去规则后：学习者从不投票</translation>
     </message>
     <message>
         <source>S4 has become a voter, and does not know it yet. S2 needs three votes of four and gets no answer from S4: nobody can lead (dissertation, section 4.1).</source>
@@ -13371,7 +13395,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: the joint configuration ends at once</source>
-        <translation>省去规则：联合配置立即结束</translation>
+        <translation>省去规则后：联合配置立即结束</translation>
     </message>
     <message>
         <source>S1 appends the new configuration together with the joint one. S4 and S5 decide with S1, while S2 and S3 know of neither: Leader Completeness is broken (§6).</source>
@@ -13463,7 +13487,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: commitIndex instead of lastLogIndex</source>
-        <translation>省去规则：用 commitIndex 代替 lastLogIndex</translation>
+        <translation>省去规则后：用 commitIndex 代替 lastLogIndex</translation>
     </message>
     <message>
         <source>All three have restarted with the same log, and none knows yet what is committed. Each says that its log ends at index 0, and the others, whose logs are longer, say no (§5.4.1).</source>
@@ -13507,7 +13531,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: nextIndex is never decremented</source>
-        <translation>省去规则：nextIndex 从不递减</translation>
+        <translation>省去规则后：nextIndex 从不递减</translation>
     </message>
     <message>
         <source>S1 and S3 differ at index 2. S3 refuses what S1 sends, and S1 sends the same again. With S2 down, nothing can be committed (§5.3; Leaders 3).</source>
@@ -13523,7 +13547,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: an old leader is obeyed</source>
-        <translation>省去规则：听从旧领导者</translation>
+        <translation>省去规则后：听从旧领导者</translation>
     </message>
     <message>
         <source>S2 and S3 have committed x=2 in term 2. Then S1, which still leads term 1, gives S3 its x=1 for index 1, and S3 takes it: a different entry is applied there, and State Machine Safety is broken (§5.1; AppendEntries, receiver 1).</source>
@@ -13715,7 +13739,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a PreVote raises the term</source>
-        <translation>省去规则：PreVote 会增加任期</translation>
+        <translation>省去规则后：PreVote 会增加任期</translation>
     </message>
     <message>
         <source>S3 was cut off and comes back. It only asks whether it could win, but S1 and S2 enter the term that it asks for: S1 has to step down, which PreVote is there to prevent (dissertation, section 9.6).</source>
@@ -13847,7 +13871,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a read before anything is committed</source>
-        <translation>省去规则：还没提交任何条目就读取</translation>
+        <translation>省去规则后：还没提交任何条目就读取</translation>
     </message>
     <message>
         <source>x=2 is committed, but S2 has not heard of that when S1 stops. S2 leads and answers a read at once, with the old value: Linearizability is broken (§8).</source>
@@ -13863,7 +13887,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a read without a majority</source>
-        <translation>省去规则：不经多数派就读取</translation>
+        <translation>省去规则后：不经多数派就读取</translation>
     </message>
     <message>
         <source>S1 is cut off and does not know that S2 leads. It does not ask a majority, and answers a read with the old value: Linearizability is broken (§8).</source>
@@ -13895,7 +13919,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: refusing does not restart the timer</source>
-        <translation>省去规则：拒绝时不重置计时器</translation>
+        <translation>省去规则后：拒绝时不重置计时器</translation>
     </message>
     <message>
         <source>S3 has thirty entries that S1 must step back over, one by one. S3 does not count that as hearing from a leader. It campaigns, S1 has to step down, and the search starts over (§5.2, §5.3).</source>
@@ -14059,7 +14083,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: several servers change at once</source>
-        <translation>省去规则：一次变更多台服务器</translation>
+        <translation>省去规则后：一次变更多台服务器</translation>
     </message>
     <message>
         <source>S2 and S3 are to be replaced by S4 and S5. S1 goes straight to the new cluster, of which S2 and S3 know nothing: they elect a leader of their own, and Leader Completeness is broken (§6).</source>
@@ -14091,7 +14115,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a snapshot replaces the whole log</source>
-        <translation>省去规则：快照取代整个日志</translation>
+        <translation>省去规则后：快照取代整个日志</translation>
     </message>
     <message>
         <source>S2 holds two entries when a late snapshot arrives that covers the first. It throws both away, and x=2 was committed: Leader Completeness is broken (§7; InstallSnapshot, receiver 6).</source>
@@ -14127,7 +14151,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: entries conflicting with a snapshot stay</source>
-        <translation>省去规则：保留与快照冲突的条目</translation>
+        <translation>省去规则后：保留与快照冲突的条目</translation>
     </message>
     <message>
         <source>S1 sends S3 a snapshot up to index 2, where S3 had a different entry. S3 keeps what came after it, and S5 has that, too: Log Matching is broken (§7; InstallSnapshot, receiver 7).</source>
@@ -14179,7 +14203,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: the joint configuration stays</source>
-        <translation>省去规则：联合配置一直不结束</translation>
+        <translation>省去规则后：联合配置一直不结束</translation>
     </message>
     <message>
         <source>S2 and S3 are replaced by S4 and S5, and switched off. But the joint configuration is still in force and needs their majority, too: nothing can be committed any more (§6).</source>
@@ -14187,7 +14211,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>The joint configuration is committed, and S1 does not leave it</source>
-        <translation>联合配置已提交，S1 却不退出联合配置</translation>
+        <translation>联合配置已提交，S1 却不结束联合配置</translation>
     </message>
     <message>
         <source>S1, S4 and S5 hold x=2, and it is not committed: S2 and S3 are missing</source>
@@ -14195,7 +14219,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a deposed leader waits forever</source>
-        <translation>省去规则：被推翻的领导者永远等下去</translation>
+        <translation>省去规则后：被推翻的领导者永远等下去</translation>
     </message>
     <message>
         <source>Only S1 holds x=1 when it steps down. S2 stops, and S3 cannot win with its shorter log. S1 could, and does not try: its election timer does not run (§5.2; Followers 2).</source>
@@ -14235,7 +14259,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a successor asks before it campaigns</source>
-        <translation>省去规则：继任者参选前先询问</translation>
+        <translation>省去规则后：继任者参选前先询问</translation>
     </message>
     <message>
         <source>S1 transfers its leadership to S2. S2 begins with a PreVote, and S3 says no, because it hears a leader: S1. So the transfer never succeeds (dissertation, section 3.10).</source>
@@ -14251,7 +14275,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a successor that lacks entries</source>
-        <translation>省去规则：继任者缺少条目</translation>
+        <translation>省去规则后：继任者缺少条目</translation>
     </message>
     <message>
         <source>S2 lacks x=1 when S1 tells it to campaign. Nobody votes for it, but S1 has seen the new term and steps down: nobody leads (dissertation, section 3.10).</source>
@@ -14355,7 +14379,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a leader trusts its old matchIndex</source>
-        <translation>省去规则：领导者相信旧的 matchIndex</translation>
+        <translation>省去规则后：领导者相信旧的 matchIndex</translation>
     </message>
     <message>
         <source>In term 1, S2 held three entries of S1. They are replaced when S1 leads again, but S1 still counts S2 for three: Leader Completeness is broken (§5.3, matchIndex).</source>
@@ -14431,7 +14455,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: everybody gets a vote</source>
-        <translation>省去规则：谁来请求都投票</translation>
+        <translation>省去规则后：谁来请求都投票</translation>
     </message>
     <message>
         <source>S2 votes for S1, and then for S3 as well. Both have two of three votes: term 1 has two leaders, and Election Safety is broken (§5.2; RequestVote, receiver 2).</source>
@@ -14443,7 +14467,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a vote in a term that is over</source>
-        <translation>省去规则：在已结束的任期投票</translation>
+        <translation>省去规则后：在已结束的任期投票</translation>
     </message>
     <message>
         <source>S1 leads term 1 with the vote of S2. S2 is already in term 2 when S3 asks for its vote in term 1, and S2 votes in term 1 again: Election Safety is broken (§5.1; RequestVote, receiver 1).</source>
@@ -14455,7 +14479,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a leader waits forever for its successor</source>
-        <translation>省去规则：领导者永远等待继任者</translation>
+        <translation>省去规则后：领导者永远等待继任者</translation>
     </message>
     <message>
         <source>S1 transfers its leadership to S2, which stops. S1 takes no commands meanwhile, and never gives up (dissertation, section 3.10).</source>
@@ -14495,7 +14519,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: followers do not compare terms</source>
-        <translation>省去规则：跟随者不比较任期</translation>
+        <translation>省去规则后：跟随者不比较任期</translation>
     </message>
     <message>
         <source>S3 and S1 hold different entries at index 2. S3 only checks that it has one there, and appends what follows: Log Matching is broken, and x is not the same on all servers (§5.3; AppendEntries, receiver 2). Turn the rule on, and S3 refuses until the logs agree.</source>
@@ -14515,7 +14539,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: voters do not compare logs</source>
-        <translation>省去规则：投票成员不比较日志</translation>
+        <translation>省去规则后：投票成员不比较日志</translation>
     </message>
     <message>
         <source>S3 missed a committed entry and is elected all the same: Leader Completeness is broken, and the entry is lost (§5.4.1). Turn the rule on, and S1 and S2 deny S3.</source>
@@ -14535,7 +14559,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: old entries are committed by counting</source>
-        <translation>省去规则：旧条目靠统计副本数提交</translation>
+        <translation>省去规则后：旧条目靠统计副本数提交</translation>
     </message>
     <message>
         <source>Figure 8 (d) once more, but S1 commits index 2, of the older term 2, as soon as a majority holds it. S5 can still be elected, and overwrites it: Leader Completeness is broken (§5.4.2). Turn the rule on, and S1 waits for an entry of its own term.</source>
@@ -14559,7 +14583,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a vote does not survive a crash</source>
-        <translation>省去规则：投票记录在崩溃后丢失</translation>
+        <translation>省去规则后：投票记录在崩溃后丢失</translation>
     </message>
     <message>
         <source>S2 votes for S1, crashes, and forgets its vote. It votes again in the same term, and term 1 has two leaders: Election Safety is broken (Figure 2, persistent state). Turn the rule on, and S2 denies S3.</source>
@@ -14579,7 +14603,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a leader that leaves does not wait</source>
-        <translation>省去规则：要离开的领导者不等待</translation>
+        <translation>省去规则后：要离开的领导者不等待</translation>
     </message>
     <message>
         <source>S1 removes itself and steps down before S2 has that entry. S2 cannot win without the vote of S1, and S1 steps down whenever it wins (§6).</source>
@@ -14595,7 +14619,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a candidate does not vote for itself</source>
-        <translation>省去规则：候选人不投票给自己</translation>
+        <translation>省去规则后：候选人不投票给自己</translation>
     </message>
     <message>
         <source>S3 is down. S1 and S2 are a majority, but each gets only the vote of the other (Candidates 1).</source>
@@ -14607,7 +14631,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: an old entry blocks all later ones</source>
-        <translation>省去规则：旧条目挡住后面所有条目</translation>
+        <translation>省去规则后：旧条目挡住后面所有条目</translation>
     </message>
     <message>
         <source>S2 takes over with an entry of term 1 that it does not know to be committed. It stops there, so it never commits its own entry either (§5.4.2).</source>
@@ -14619,7 +14643,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: a majority is not enough to commit</source>
-        <translation>省去规则：多数派不足以提交</translation>
+        <translation>省去规则后：多数派不足以提交</translation>
     </message>
     <message>
         <source>S3 is down. S1 and S2 hold the entry, but S1 waits for all three (Leaders 4).</source>
@@ -14631,7 +14655,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: an equal log gets no vote</source>
-        <translation>省去规则：日志相同就得不到票</translation>
+        <translation>省去规则后：日志相同就得不到票</translation>
     </message>
     <message>
         <source>All logs are the same, so no candidate has a better one. Each server campaigns in vain (§5.4.1).</source>
@@ -14643,7 +14667,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: only committed entries are written</source>
-        <translation>省去规则：只有已提交的条目才写盘</translation>
+        <translation>省去规则后：只有已提交的条目才写盘</translation>
     </message>
     <message>
         <source>S1 commits an entry that S2 has only in memory. S2 crashes, and then votes for S3, which lacks the entry (Figure 2, persistent state).</source>
@@ -14659,7 +14683,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Rule off: vote and term are written separately</source>
-        <translation>省去规则：投票和任期分开写入</translation>
+        <translation>省去规则后：投票和任期分开写入</translation>
     </message>
     <message>
         <source>S1 leads term 1, hears of term 2, and crashes between the two writes. Back in term 1 without a vote, it helps S3 to win that term, too (Figure 2, persistent state).</source>
@@ -15418,7 +15442,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>It leaves the joint configuration at once</source>
-        <translation>立即退出联合配置</translation>
+        <translation>立即结束联合配置</translation>
     </message>
     <message>
         <source>It does not wait until the joint configuration is committed. So the new servers can commit something that the old ones know nothing about.</source>
@@ -15618,7 +15642,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>It never leaves the joint configuration</source>
-        <translation>永远不退出联合配置</translation>
+        <translation>永远不结束联合配置</translation>
     </message>
     <message>
         <source>Both majorities are needed forever. When the old servers are switched off, nothing can be committed any more.</source>
@@ -17655,7 +17679,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>does not commit index %3 by counting replicas</source>
-        <translation>不靠统计副本数提交索引 %3</translation>
+        <translation>不能仅凭副本数提交索引 %3</translation>
     </message>
     <message>
         <source>%1 leads term %3 and sends no heartbeat: it is alone.</source>
@@ -17835,7 +17859,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 refuses to leave a joint configuration: it is not in one.</source>
-        <translation>%1 拒绝退出联合配置：它并不处于联合配置中。</translation>
+        <translation>%1 拒绝结束联合配置：它并不处于联合配置中。</translation>
     </message>
     <message>
         <source>%1 refuses to change the configuration: it is transferring its leadership.</source>
@@ -17899,15 +17923,15 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 leaves the joint configuration, which is committed: majorities of the old and of the new voters hold it. It appends the configuration %7 at index %3, which is in force there at once.</source>
-        <translation>%1 退出联合配置：该配置已提交，新旧投票成员各有多数派持有它。%1 在索引 %3 处追加配置 %7，该配置立即在本机生效。</translation>
+        <translation>%1 结束联合配置：该配置已提交，新旧投票成员各有多数派持有它。%1 在索引 %3 处追加配置 %7，该配置立即在本机生效。</translation>
     </message>
     <message>
         <source>leaves the joint configuration</source>
-        <translation>退出联合配置</translation>
+        <translation>结束联合配置</translation>
     </message>
     <message>
         <source>%1 leaves the joint configuration, as it was asked to. It appends the configuration %7 at index %3, which is in force there at once.</source>
-        <translation>%1 按要求退出联合配置。它在索引 %3 处追加配置 %7，该配置立即在本机生效。</translation>
+        <translation>%1 按要求结束联合配置。它在索引 %3 处追加配置 %7，该配置立即在本机生效。</translation>
     </message>
     <message>
         <source>For %1 the configuration at index %3 is in force: %7.</source>
@@ -17967,11 +17991,11 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 leaves the joint configuration, which is committed and applied: majorities of the old and of the new voters hold it. It appends the configuration %7 at index %3, which is in force once it is applied.</source>
-        <translation>%1 退出联合配置：该配置已提交并应用，新旧投票成员各有多数派持有它。%1 在索引 %3 处追加配置 %7，该配置在应用之后生效。</translation>
+        <translation>%1 结束联合配置：该配置已提交并应用，新旧投票成员各有多数派持有它。%1 在索引 %3 处追加配置 %7，该配置在应用之后生效。</translation>
     </message>
     <message>
         <source>%1 leaves the joint configuration, as it was asked to. It appends the configuration %7 at index %3, which is in force once it is applied.</source>
-        <translation>%1 按要求退出联合配置。它在索引 %3 处追加配置 %7，该配置在应用之后生效。</translation>
+        <translation>%1 按要求结束联合配置。它在索引 %3 处追加配置 %7，该配置在应用之后生效。</translation>
     </message>
     <message>
         <source>%1 has the configuration at index %3 in its log, %7; it is in force here once it is applied.</source>
@@ -19212,7 +19236,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 leaves the joint configuration.</source>
-        <translation>%1 退出联合配置。</translation>
+        <translation>%1 结束联合配置。</translation>
     </message>
     <message>
         <source>%1 takes a snapshot.</source>
@@ -22537,7 +22561,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>leave the joint configuration</source>
-        <translation>退出联合配置</translation>
+        <translation>结束联合配置</translation>
     </message>
     <message>
         <source>cut %1–%2%3</source>
@@ -27907,6 +27931,50 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>With its own vote, it wins as soon as enough of these replies have arrived.</source>
         <translation>加上自己的一票，只要到达的回复足够多，它就获胜。</translation>
+    </message>
+    <message>
+        <source>%2 gets the vote of %1 with a false request: it gives %3 as its lastLogTerm, but its log ends in term %4.</source>
+        <translation>%2 靠错误的请求得到了 %1 的选票：它给出的 lastLogTerm 是 %3，但它的日志止于任期 %4。</translation>
+    </message>
+    <message>
+        <source>Raft with a broken network</source>
+        <translation>网络故障下的 Raft</translation>
+    </message>
+    <message>
+        <source>Raft when a server fails</source>
+        <translation>服务器故障时的 Raft</translation>
+    </message>
+    <message>
+        <source>Log replication in Raft</source>
+        <translation>Raft 的日志复制</translation>
+    </message>
+    <message>
+        <source>Leader election in Raft</source>
+        <translation>Raft 的领导者选举</translation>
+    </message>
+    <message>
+        <source>the number below each name is the term</source>
+        <translation>名字下方的数字是任期</translation>
+    </message>
+    <message>
+        <source>✓ counts the votes that have reached it</source>
+        <translation>✓ 表示已收到的票数</translation>
+    </message>
+    <message>
+        <source>Without its heartbeats, the election timers run down.</source>
+        <translation>没有了它的心跳，选举计时器逐渐耗尽。</translation>
+    </message>
+    <message>
+        <source>It does not wait for more replies.</source>
+        <translation>它不再等待其余的答复。</translation>
+    </message>
+    <message>
+        <source>Its heartbeats restart the others&apos; election timers, the grey arcs.</source>
+        <translation>它的心跳会重置其他服务器的选举计时器，即灰色圆弧。</translation>
+    </message>
+    <message>
+        <source>Vote denied</source>
+        <translation>拒绝投票</translation>
     </message>
 </context>
 </TS>

@@ -19,7 +19,6 @@
 #include "widgets/actions/PartitionDialog.h"
 #include "widgets/charts/ChartsView.h"
 #include "widgets/controls/Setup.h"
-#include "widgets/exercises/WorksheetDialog.h"
 #include "widgets/lessons/RulesTabs.h"
 #include "widgets/text/EditWords.h"
 #include "widgets/text/Languages.h"
@@ -113,9 +112,8 @@ void MainMenus::makeFileMenu() {
     window_.learning().fill(*lesson);
     lesson->addSeparator();
     lesson->addAction(commands_.command(tr("Lesson"), tr("Practise"), {}, [this] { window_.pages().practise(); }));
-    lesson->addAction(commands_.command(tr("Lesson"), tr("Exercises for a class…"), {}, [this] {
-        (new WorksheetDialog({}, raft::exercises::WorksheetOrder().level, &window_))->open();
-    }));
+    lesson->addAction(
+        commands_.command(tr("Lesson"), tr("Exercises for a class…"), {}, [this] { window_.pages().askWorksheet(); }));
     lesson->addSeparator();
     window_.learning().fillWriting(*lesson);
     QMenu* own = menu->addMenu(tr("Your own Raft"));

@@ -6,6 +6,7 @@
 #include "app/window/Searches.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/exercises/PracticePage.h"
+#include "widgets/exercises/WorksheetDialog.h"
 #include "widgets/explore/BoardPage.h"
 #include "widgets/lessons/IntroductionPage.h"
 #include "widgets/shipped/Shipped.h"
@@ -56,6 +57,7 @@ WelcomePage* Pages::makeWelcome(QWidget& place) {
     });
     connect(page, &WelcomePage::boardWanted, &files_, &FileCommands::logsWanted);
     connect(page, &WelcomePage::practiceWanted, this, [this] { practise(); });
+    connect(page, &WelcomePage::worksheetWanted, this, &Pages::askWorksheet);
     MainMenus::fillLanguages(page->languageMenu(), window_);
     connect(page, &WelcomePage::newWanted, &files_, &FileCommands::askNew);
     connect(page, &WelcomePage::fileDialogWanted, &files_, &FileCommands::askOpen);
@@ -67,6 +69,8 @@ WelcomePage* Pages::makeWelcome(QWidget& place) {
     connect(page, &WelcomePage::introductionWanted, &window_.learning(), &LessonCommands::openIntroduction);
     return page;
 }
+
+void Pages::askWorksheet() { (new WorksheetDialog({}, raft::exercises::WorksheetOrder().level, &window_))->open(); }
 
 WelcomePage& Pages::welcomeInUse() {
     if (!window_.projector())

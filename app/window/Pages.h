@@ -29,6 +29,7 @@ public:
     BoardPage& openBoard();
     PracticePage& practice();
     void practise(std::optional<raft::exercises::Kind> kind = {});
+    void askWorksheet();
     /// Adds to the lecture what is in sight.
     void addToLecture();
     /// Takes over from a window that is about to go.

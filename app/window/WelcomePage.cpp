@@ -48,6 +48,7 @@ static const QString kContinue = QStringLiteral("continue");
 static const QString kPaper = QStringLiteral("paper");
 static const QString kLessons = QStringLiteral("lessons");
 static const QString kChallenges = QStringLiteral("challenges");
+static const QString kNewExam = QStringLiteral("newExam");
 static const QString kPlans = QStringLiteral("plans");
 static const QString kAll = QStringLiteral("all");
 
@@ -355,6 +356,7 @@ void WelcomePage::fillSide() {
     }
     addSide(tr("New cluster…"), kNew);
     addSide(tr("New lecture"), kNewLecture);
+    addSide(tr("New exam…"), kNewExam);
     addSide(tr("Open…"), kOpen);
     addSide(tr("Start from logs…"), kBoard);
     addSide(tr("Learn"), {});
@@ -378,6 +380,8 @@ void WelcomePage::openSide(const QListWidgetItem* item) {
         emit newWanted();
     else if (key == kNewLecture)
         emit newLectureWanted();
+    else if (key == kNewExam)
+        emit worksheetWanted();
     else if (key == kBoard)
         emit boardWanted();
     else if (key == kPractice)

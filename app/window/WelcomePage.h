@@ -77,6 +77,7 @@ signals:
     /// As `LectureDocument::origin` names it.
     void lectureWanted(const QJsonObject& origin);
     void newLectureWanted();
+    void worksheetWanted();
     /// By its id in the library.
     void entryWanted(const QString& id);
     void closed();

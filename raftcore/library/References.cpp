@@ -3,6 +3,7 @@
 
 #include "raftcore/values/Letters.h"
 
+#include <array>
 #include <utility>
 
 namespace raft {
@@ -70,10 +71,23 @@ void takeSuffix(std::string_view text, Reference& reference) {
     }
 }
 
+/// "图八" as "图  8". The spaces keep all positions as they were.
+std::string withArabicNumbers(std::string text) {
+    constexpr std::array<std::string_view, 10> kDigits{"", "一", "二", "三", "四", "五", "六", "七", "八", "九"};
+    for (std::size_t value = 2 * kDigits.size() - 1; value > 0; --value) {
+        const std::string chinese = (value >= 10 ? "十" : "") + std::string(kDigits[value % 10]);
+        std::string arabic = std::to_string(value);
+        arabic.insert(0, chinese.size() - arabic.size(), ' ');
+        for (const auto& [before, after] : {std::pair("图", ""), {"第", "节"}, {"第", "章"}, {"第", "课"}})
+            replaceAll(text, before + chinese + after, before + arabic + after);
+    }
+    return text;
+}
+
 } // namespace
 
 std::vector<Reference> referencesIn(std::string_view text) {
-    const std::string lower = lowerCase(std::string(text));
+    const std::string lower = withArabicNumbers(lowerCase(std::string(text)));
     std::vector<Reference> found;
     for (std::size_t at = lower.find_first_of("123456789"); at != std::string::npos;) {
         std::size_t end = at;

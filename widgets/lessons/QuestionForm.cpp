@@ -32,11 +32,12 @@ static constexpr std::array kSubjects{
     FormChoice{QT_TRANSLATE_NOOP("QuestionForm", "Will %1 have committed its whole log?"), "%1.commitIndex==%1.last"},
 };
 
+static constexpr const char* kOnceLed = R"({"role":"leader"})";
 /// The moments at which the answer can be seen. The last is that of the question itself.
 static constexpr std::array kMoments{
     FormChoice{QT_TRANSLATE_NOOP("QuestionForm", "when nothing is in flight"), "{\"quiet\":true}"},
     FormChoice{QT_TRANSLATE_NOOP("QuestionForm", "after the next event"), "{\"events\":1}"},
-    FormChoice{QT_TRANSLATE_NOOP("QuestionForm", "once there is a leader"), "{\"role\":\"leader\"}"},
+    FormChoice{QT_TRANSLATE_NOOP("QuestionForm", "once there is a leader"), kOnceLed},
     FormChoice{QT_TRANSLATE_NOOP("QuestionForm", "a second later"), "{\"elapsed\":1000}"},
     FormChoice{QT_TRANSLATE_NOOP("QuestionForm", "at this very moment"), ""},
 };
@@ -87,6 +88,9 @@ void QuestionForm::setServers(const raft::Cluster& cluster) {
             server_->addItem(QString::fromStdString(cluster.nameOf(id)), id);
         server_->setCurrentIndex(std::max(0, server_->findData(cluster.leader())));
     }
+    // The first subject is who will lead, which no earlier moment could answer.
+    if (cluster.leader() == 0)
+        shown_->setCurrentIndex(shown_->findData(QLatin1String(kOnceLed)));
     fillSubjects();
 }
 
@@ -166,7 +170,7 @@ std::optional<raft::Question> QuestionForm::ask(raft::Timeline& run, raft::Event
         if (!shown)
             setProblem(tr("That moment is never reached."));
         else if (asked.value == "leader")
-            setProblem(tr("Nobody leads at that moment. Choose another one under “Revealed”."));
+            setProblem(tr("Nobody leads at that moment. Choose another moment under “Revealed”."));
         else
             setProblem(errorText({{}, played.error().problem, played.error().allowed}));
         return std::nullopt;

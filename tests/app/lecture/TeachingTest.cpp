@@ -366,6 +366,16 @@ TEST_F(Teaching, ATypedCaptionIsUndoneAndRedoneAsAWhole) {
     EXPECT_EQ(session().caption(), "Mine");
 }
 
+TEST_F(Teaching, AfterACrashTheProposedQuestionHasAnAnswer) {
+    electLeader();
+    key(Qt::Key_D, Qt::ControlModifier);
+    ASSERT_TRUE(session().act(raft::action::Stop{cluster().leader()}));
+    press("addLectureQuestion");
+    ask(0, "Its timer ran out first.");
+
+    EXPECT_NE(steps().find("Question: Who will lea|Answer: S"), std::string::npos) << steps();
+}
+
 TEST_F(Teaching, AQuestionIsAddedAndCorrectedInThePanel) {
     addFigure8();
     talk().goTo(3);

@@ -5,6 +5,7 @@
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "tests/support/window/WindowFixture.h"
 #include "widgets/controls/CardList.h"
+#include "widgets/exercises/WorksheetDialog.h"
 #include "widgets/shipped/Chapters.h"
 #include "widgets/shipped/Shipped.h"
 
@@ -107,6 +108,15 @@ TEST_F(WelcomeTest, CardsAreAsTallAsTheirTextAtEveryWidth) {
         }
     }
     window().resize(1440, 900);
+}
+
+TEST_F(WelcomeTest, OffersANewExam) {
+    chooseSide("New exam");
+
+    auto* dialog = window().findChild<WorksheetDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    EXPECT_TRUE(dialog->isVisible());
+    dialog->reject();
 }
 
 TEST_F(WelcomeTest, FindsWordsInTitlesTextsAndCaptions) {
