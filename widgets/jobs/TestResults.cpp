@@ -41,9 +41,12 @@ raft::Text TestResults::summaryOf(raft::LabPart part) const {
                             : QT_TRANSLATE_NOOP("text", "Part %1 – not finished; %2 of %3 passed");
     if (outcome == TrialOutcome::failed && judged == passed)
         words = QT_TRANSLATE_NOOP("text", "Part %1 – failed only with random faults; %2 of %3 situations passed");
+    else if (outcome == TrialOutcome::failed && count(TrialOutcome::gaveUp, part) > 0)
+        words = QT_TRANSLATE_NOOP("text", "Part %1 – failed; %2 of %3 passed, %4 given up");
     return {words,
             {raft::asWords(raft::titleOf(part).source.c_str()), raft::number(passed),
-             raft::number(judged + count(TrialOutcome::gaveUp, part))}};
+             raft::number(judged + count(TrialOutcome::gaveUp, part)),
+             raft::number(count(TrialOutcome::gaveUp, part))}};
 }
 
 std::set<std::string> TestResults::remarks() const {

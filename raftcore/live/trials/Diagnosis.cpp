@@ -193,13 +193,72 @@ private:
         shown_.insert(step);
         if (failure_.rule == Rule::statePersistent)
             traceLoss(*step);
-        else if (failure_.rule != Rule::leaders4 || !traceMatchIndex(*step))
+        else if (!traceCause(*step))
             traceVariable(step->server, failure_.rule ? variableOfRule(*failure_.rule) : "");
         traceBackground(*step);
         for (const TracedStep* each : shown_)
             tell(each);
         tellVariables(step->server, step->event);
         tellLogs(*step);
+    }
+
+    /// Finds a cause that lies elsewhere than in the rule's own variable; false if there is none.
+    bool traceCause(const TracedStep& step) {
+        if (failure_.rule == Rule::leaders4)
+            return traceMatchIndex(step);
+        const SentMessage* arrived = step.note->arrived;
+        if (failure_.rule == Rule::installSnapshotReceiver8)
+            return arrived && traceLostSnapshot(arrived->sent.message.from);
+        const auto* vote = arrived && arrived->log ? std::get_if<RequestVote>(&arrived->sent.message.body) : nullptr;
+        if (failure_.rule != Rule::electionRestriction || !vote || vote->lastLogTerm <= arrived->log->lastTerm())
+            return false;
+        const std::string type = typeOf(arrived->sent);
+        const std::string lines = linesThatMake(type, ".args");
+        found_.handler = Text(QT_TRANSLATE_NOOP("text", "the code that fills in %1"),
+                              {lines.empty() ? type : type + " (" + lines + ")"})
+                             .in(say_);
+        return true;
+    }
+
+    /// False unless a restart has emptied the variable in which a server keeps its snapshot.
+    bool traceLostSnapshot(ServerId server) {
+        const auto isLost = [](const VariableChange& each) {
+            const std::string name = lowerCase(each.after->name);
+            return each.differs() && each.after->value == "0" && name.ends_with(".bytes") &&
+                   name.find("snap") != std::string::npos;
+        };
+        const TracedStep* start = lastStep(server, kNoEvent, [&isLost](const TracedStep& each) {
+            return each.note->isStart && std::any_of(each.changes.begin(), each.changes.end(), isLost);
+        });
+        if (!start)
+            return false;
+        const VariableChange& lost = *std::find_if(start->changes.begin(), start->changes.end(), isLost);
+        const std::string name = lost.after->name.substr(0, lost.after->name.rfind('.'));
+        add({QT_TRANSLATE_NOOP("text", "After the restart of %1 in event %2, its variable %3 was empty. So the "
+                                       "snapshot is not stored, or not read back."),
+             {nameOf(server), number(start->event), name}});
+        tellAssignments(name);
+        found_.handler = handlerOf(*start);
+        shown_.insert(start);
+        return true;
+    }
+
+    /// A leader that gets nowhere may only be following what a refusal says.
+    void tellHints(const SentMessage& refusal) {
+        if (!refusal.sent.message.isDenial() || !refusal.log)
+            return;
+        for (std::string_view fields = refusal.sent.fields.text(); !fields.empty();) {
+            std::string_view value = takeUntil(fields, '\n');
+            const std::string name(takeUntil(value, ':'));
+            if (lowerCase(name) == "term" || !numberIn<std::int64_t>(trimmed(value)) ||
+                !places_.assignments.contains(name))
+                continue;
+            add({QT_TRANSLATE_NOOP("text", "%1, whose log ends at index %2, refuses with %3 = %4. Either that value or "
+                                           "the leader's use of it may be wrong."),
+                 {nameOf(refusal.sent.message.from), number(refusal.log->lastIndex()), name,
+                  std::string(trimmed(value))}});
+            tellAssignments(name);
+        }
     }
 
     /// A deadlock is noticed seconds later. Returns the step in which it began, as far as that shows.
@@ -241,10 +300,12 @@ private:
             return each.handlesRequest() && (!reply || each.note->arrived == reply->note->arrived->request);
         });
         std::set<ServerId> servers{suspect != 0 ? suspect : steps_.back().server};
-        if (failure_.rule == Rule::leaders3 && reply && suspect != 0)
+        if (failure_.rule == Rule::leaders3 && reply && suspect != 0) {
+            tellHints(*reply->note->arrived);
             traceNextIndex(reply->server, suspect);
-        else
+        } else {
             traceVariable(*servers.begin(), variableOfRule(*failure_.rule));
+        }
         if (failure_.rule == Rule::allServers1)
             shown_.insert(lastChange(suspect, kNoEvent, "commitIndex"));
         for (const TracedStep* each : {request, reply}) {
@@ -272,7 +333,7 @@ private:
         const OwnVariable& variable = *origin->changeOf(meaning)->after;
         add({QT_TRANSLATE_NOOP("text", "%1 has had %2 = %3 since event %4."),
              {nameOf(server), variable.name, variable.value, number(origin->event)}});
-        tellAssignments(variable);
+        tellAssignments(variable.name);
         shown_.insert(origin);
     }
 
@@ -284,7 +345,7 @@ private:
         if (const auto value = itemOfServer(variable, follower, live_.traits().first)) {
             add({QT_TRANSLATE_NOOP("text", "%1 for %2 is %3. Event %4 set it."),
                  {variable->name, nameOf(follower), number(*value), number(origin->event)}});
-            tellAssignments(*variable);
+            tellAssignments(variable->name);
             shown_.insert(origin);
         }
     }
@@ -307,7 +368,7 @@ private:
             add({QT_TRANSLATE_NOOP("text",
                                    "%1 for %2 is %3, but their logs agree only up to index %4. Event %5 set it."),
                  {variable->name, nameOf(id), number(*item(variable)), number(same), number(origin->event)}});
-            tellAssignments(*variable);
+            tellAssignments(variable->name);
             shown_.insert(origin);
             // A victory since then should have reset it.
             if (const TracedStep* victory = lastChange(step.server, kNoEvent, "role");
@@ -326,23 +387,25 @@ private:
                 continue;
             const OwnVariable& lost = *origin->changeOf(meaning)->after;
             add({origin->note->writesDisk
-                     ? QT_TRANSLATE_NOOP("text", "Event %1 set %2 = %3, and wrote to the disk. So it wrote before the "
-                                                 "change, or the value is not stored, or not read back.")
+                     ? QT_TRANSLATE_NOOP("text",
+                                         "Event %1 set %2 = %3, and the crash has undone that. Either nothing is saved "
+                                         "after the change, or the value is left out, or it is not read back.")
                      : QT_TRANSLATE_NOOP("text", "Event %1 set %2 = %3, and the disk did not change."),
                  {number(origin->event), lost.name, lost.value}});
-            tellAssignments(lost);
+            tellAssignments(lost.name);
             found_.handler = handlerOf(*origin);
             shown_.insert(origin);
             return;
         }
-        shown_.insert(
-            lastStep(start.server, start.event, [](const TracedStep& each) { return each.note->writesDisk; }));
+        if (!traceLostSnapshot(start.server))
+            shown_.insert(
+                lastStep(start.server, start.event, [](const TracedStep& each) { return each.note->writesDisk; }));
     }
 
-    void tellAssignments(const OwnVariable& variable) {
-        const auto found = places_.assignments.find(variable.name.substr(variable.name.rfind('.') + 1));
+    void tellAssignments(const std::string& name) {
+        const auto found = places_.assignments.find(name.substr(name.rfind('.') + 1));
         if (found != places_.assignments.end())
-            addDetail({QT_TRANSLATE_NOOP("text", "The code sets %1 at %2."), {variable.name, listOf(found->second)}});
+            addDetail({QT_TRANSLATE_NOOP("text", "The code sets %1 at %2."), {name, listOf(found->second)}});
     }
 
     [[nodiscard]] static std::string typeOf(const LiveMessage& sent) {

@@ -78,6 +78,33 @@ TEST(LabFindings, AHandoutGetsAFirstStepWhetherItSpinsOrSleeps) {
                     .contains("first step is in ticker"));
 }
 
+/// The handler and the first two lines of a finding, and the place of the change.
+std::pair<std::string, std::string> diagnosisOfChange(const char* from, const char* to, const char* situation) {
+    const tests::LabCopy lab("2025");
+    lab.replace(from, to);
+    const raft::FailureDiagnosis found = repeatedWith(startOwnRaft({lab.folder().toStdString()}).value(), situation)
+                                             .trials.at(0)
+                                             .failure.value()
+                                             .diagnosis;
+    return {found.handler + "\n" + found.lines.at(0) + "\n" + found.lines.at(1), markedPlaceIn(lab).toStdString()};
+}
+
+TEST(LabFindings, AWrongFieldLeadsToTheServerThatSentIt) {
+    SKIP_WITHOUT("go");
+    for (const auto& [text, place] :
+         {diagnosisOfChange("ConflictIndex = rf.last() + 1", "ConflictIndex = rf.last() + 2 // here",
+                            "candidate-behind"),
+          diagnosisOfChange("rf.termAt(rf.last())}", "rf.currentTerm} // here", "without-the-log-comparison")})
+        EXPECT_NE(text.find(place), std::string::npos) << text;
+}
+
+TEST(LabFindings, ASnapshotThatIsNotReadBackLeadsToMake) {
+    SKIP_WITHOUT("go");
+    const std::string text =
+        diagnosisOfChange("rf.snapshot = persister.ReadSnapshot()", "// here", "two-crashes-after-a-snapshot").first;
+    EXPECT_TRUE(text.starts_with("Make") && text.find("its variable snapshot was empty") != std::string::npos) << text;
+}
+
 raft::Trial trialWith(raft::Defect defect, const std::string& name) {
     return repeatedWith(std::make_shared<raft::ModelProgram>(raft::Defects(defect)), name).trials.at(0);
 }
