@@ -4853,10 +4853,6 @@ Szenario: %3
         <translation>Stattdessen hat S2 gewonnen und Index 2 weitergegeben. **Jeder neue Leader hat alle committeten Einträge.**</translation>
     </message>
     <message>
-        <source>(a) S1 leads term 2, and has written x=2 at index 2. That has reached only S2: the crosses block the other messages.</source>
-        <translation>(a) S1 ist Leader in Term 2 und hat x=2 an Index 2 geschrieben. Das hat nur S2 erreicht: Die Kreuze blockieren die anderen Nachrichten.</translation>
-    </message>
-    <message>
         <source>After the last surprise, many expect four again. Have them compare the last terms.</source>
         <translation>Nach der letzten Überraschung erwarten viele wieder vier. Lass die letzten Terms vergleichen.</translation>
     </message>
@@ -4883,10 +4879,6 @@ Szenario: %3
     <message>
         <source>Start again without a leader, and suppose that all five timers have the same length. A candidate that does not win tries again in the next term.</source>
         <translation>Noch einmal ohne Leader, und nimm an, dass alle fünf Timer gleich lang sind. Ein Kandidat, der nicht gewinnt, versucht es im nächsten Term erneut.</translation>
-    </message>
-    <message>
-        <source>The network has cut off S1 and S2. The other three have elected S3 for term 2. S1 knows nothing of that, and will get a command.</source>
-        <translation>Das Netz hat S1 und S2 abgetrennt. Die anderen drei haben S3 für Term 2 gewählt. S1 weiß nichts davon und wird einen Befehl bekommen.</translation>
     </message>
     <message>
         <source>The network is whole again. S1 has seen term 2, and stepped down. Its entry was replaced. **A higher term deposes a leader.**</source>
@@ -4929,14 +4921,6 @@ Szenario: %3
         <translation>Bisher hat ein Leader committet, was eine Mehrheit hatte. Das Raft-Paper prüft das in seiner Abbildung 8. Alle fünf Logs beginnen gleich; achte auf die nächsten Einträge.</translation>
     </message>
     <message>
-        <source>S1 has crashed. S5 asked first, and leads term 2. The red marks point at the trouble: S1 has committed x=2, and S5 leads without it.</source>
-        <translation>S1 ist abgestürzt. S5 hat zuerst gefragt und ist Leader in Term 2. Die roten Marken zeigen das Problem: S1 hat x=2 committet, und S5 ist ohne diesen Eintrag Leader.</translation>
-    </message>
-    <message>
-        <source>S5 has written its own command at index 2, and repaired the others. S2 and S3 had already executed x=2. **A committed command was overwritten.**</source>
-        <translation>S5 hat an Index 2 seinen eigenen Befehl geschrieben und die anderen repariert. S2 und S3 hatten x=2 schon ausgeführt. **Ein committeter Befehl wurde überschrieben.**</translation>
-    </message>
-    <message>
         <source>S1 collected the dashed entries as an old leader that was cut off. Meanwhile the others committed index 2 of term 2, which S1 lacks. Now S1 will campaign.</source>
         <translation>S1 hat die gestrichelten Einträge als abgeschnittener alter Leader gesammelt. Inzwischen haben die anderen Index 2 aus Term 2 committet, der S1 fehlt. Jetzt kandidiert S1.</translation>
     </message>
@@ -4951,10 +4935,6 @@ Szenario: %3
     <message>
         <source>A client has sent x=3. It became an **entry** at index 1 of every log. It is final, or **committed**. Every server executes such entries, in the order of their indexes.</source>
         <translation>Ein Client hat x=3 geschickt. Daraus wurde ein **Eintrag** an Index 1 jedes Logs. Er ist endgültig, also **committet**. Jeder Server führt solche Einträge in der Reihenfolge ihrer Indizes aus.</translation>
-    </message>
-    <message>
-        <source>Two more commands have reached S1. It sends them on, over a network that can delay and reorder messages. The large 1 in each entry is explained later.</source>
-        <translation>Zwei weitere Befehle haben S1 erreicht. Er schickt sie über ein Netz weiter, das Nachrichten verzögern und vertauschen kann. Die große 1 in jedem Eintrag wird später erklärt.</translation>
     </message>
     <message>
         <source>A leader can crash, and the others must notice. So each follower has a **timer**. The arc around it is the time that is left.</source>
@@ -5029,10 +5009,6 @@ Szenario: %3
         <translation>Frage, wie viele ausfallen dürfen: zwei.</translation>
     </message>
     <message>
-        <source>(c) S5 has crashed. S1 is back. It lost one election, and now leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has x=4.</source>
-        <translation>(c) S5 ist abgestürzt. S1 ist zurück, verlor eine Wahl und führt nun Term 4. Er hat x=2 zu S3 kopiert. Dann wurden seine Nachrichten blockiert, also hat nur S1 x=4.</translation>
-    </message>
-    <message>
         <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5. A server that comes back loses its first try, because the others have already voted in that term.</source>
         <translation>Lass abstimmen, zu zweit diskutieren und noch einmal abstimmen. „Ja“ folgt aus allem bisher Gehörten. Zeige als Hinweis auf den letzten Term von S5. Wer zurückkommt, verliert den ersten Versuch, weil die anderen in diesem Term schon abgestimmt haben.</translation>
     </message>
@@ -5051,6 +5027,30 @@ Szenario: %3
     <message>
         <source>- An entry is drawn dashed until it is committed, and dark while its server knows that it is.</source>
         <translation>- Ein Eintrag ist gestrichelt, bis er committet ist, und dunkel, solange sein Server das weiß.</translation>
+    </message>
+    <message>
+        <source>S1 has crashed. S5 asked first, and leads term 2. The red marks point at the trouble: S1 has committed x=2, and S5 leads without it. That breaks **Leader Completeness**.</source>
+        <translation>S1 ist abgestürzt. S5 hat zuerst gefragt und ist Leader in Term 2. Die roten Marken zeigen das Problem: S1 hat x=2 committet, und S5 führt ohne diesen Eintrag. Das verletzt **Leader Completeness**.</translation>
+    </message>
+    <message>
+        <source>S5 has written its own command at index 2, and repaired the others. S2 and S3 had executed x=2, so they still mark that index as done. **A committed command was overwritten.**</source>
+        <translation>S5 hat an Index 2 seinen eigenen Befehl geschrieben und die anderen repariert. S2 und S3 hatten x=2 ausgeführt und halten den Index für erledigt. **Ein committeter Befehl wurde überschrieben.**</translation>
+    </message>
+    <message>
+        <source>(a) S1 leads term 2, and has written x=2 at index 2. That has reached only S2: the crosses block entries, but not votes.</source>
+        <translation>(a) S1 ist Leader in Term 2 und hat x=2 an Index 2 geschrieben. Das hat nur S2 erreicht: Die Kreuze blockieren Einträge, aber keine Stimmen.</translation>
+    </message>
+    <message>
+        <source>(c) S5 has crashed. S1 is back. It lost one election, and now leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has the new x=4.</source>
+        <translation>(c) S5 ist abgestürzt. S1 ist zurück, verlor eine Wahl und führt nun Term 4. Er hat x=2 zu S3 kopiert. Dann wurden seine Nachrichten blockiert, also hat nur S1 das neue x=4.</translation>
+    </message>
+    <message>
+        <source>Two more commands have reached S1. It sends them on in **AppendEntries** messages, which the network can delay and reorder. The large 1 in each entry is explained later.</source>
+        <translation>Zwei weitere Befehle haben S1 erreicht. Er schickt sie als **AppendEntries** weiter; das Netz kann diese Nachrichten verzögern und vertauschen. Die große 1 in jedem Eintrag wird später erklärt.</translation>
+    </message>
+    <message>
+        <source>The network has cut off S1 and S2. The other three have elected S3 for term 2. S1 knows nothing of that, and a client will send it a command.</source>
+        <translation>Das Netz hat S1 und S2 abgetrennt. Die anderen drei haben S3 für Term 2 gewählt. S1 weiß nichts davon, und ein Client wird ihm einen Befehl schicken.</translation>
     </message>
 </context>
 <context>
@@ -8824,10 +8824,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Leertaste</translation>
     </message>
     <message>
-        <source>play</source>
-        <translation>abspielen</translation>
-    </message>
-    <message>
         <source>next</source>
         <translation>weiter</translation>
     </message>
@@ -8894,6 +8890,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>stop leader</source>
         <translation>Leader anhalten</translation>
+    </message>
+    <message>
+        <source>play/pause</source>
+        <translation>Start/Pause</translation>
     </message>
 </context>
 <context>
@@ -27763,10 +27763,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 für %2 ist %3, aber ihre Logs stimmen nur bis Index %4 überein. Ereignis %5 hat den Wert gesetzt.</translation>
     </message>
     <message>
-        <source>Event %1 set %2 = %3, and wrote to the disk. So it wrote before the change, or the value is not stored, or not read back.</source>
-        <translation>Ereignis %1 hat %2 = %3 gesetzt und auf die Platte geschrieben. Also wurde vor der Änderung geschrieben, oder der Wert wird nicht gespeichert oder nicht wieder gelesen.</translation>
-    </message>
-    <message>
         <source>Event %1 set %2 = %3, and the disk did not change.</source>
         <translation>Ereignis %1 hat %2 = %3 gesetzt, und die Platte blieb unverändert.</translation>
     </message>
@@ -27983,14 +27979,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Wahl des Leaders in Raft</translation>
     </message>
     <message>
-        <source>the number below each name is the term</source>
-        <translation>die Zahl unter jedem Namen ist der Term</translation>
-    </message>
-    <message>
-        <source>✓ counts the votes that have reached it</source>
-        <translation>✓ zählt die Stimmen, die ihn erreicht haben</translation>
-    </message>
-    <message>
         <source>Without its heartbeats, the election timers run down.</source>
         <translation>Ohne seine Heartbeats laufen die Wahltimer ab.</translation>
     </message>
@@ -28005,6 +27993,43 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Vote denied</source>
         <translation>Stimme verweigert</translation>
+    </message>
+    <message>
+        <source>the code that fills in %1</source>
+        <translation>der Code, der %1 ausfüllt</translation>
+    </message>
+    <message>
+        <source>After the restart of %1 in event %2, its variable %3 was empty. So the snapshot is not stored, or not read back.</source>
+        <translation>Nach dem Neustart von %1 in Ereignis %2 war seine Variable %3 leer. Also wird der Snapshot nicht gespeichert oder nicht wieder gelesen.</translation>
+    </message>
+    <message>
+        <source>%1, whose log ends at index %2, refuses with %3 = %4. Either that value or the leader&apos;s use of it may be wrong.</source>
+        <translation>%1, dessen Log bei Index %2 endet, lehnt mit %3 = %4 ab. Dieser Wert kann falsch sein, oder der Leader verwendet ihn falsch.</translation>
+    </message>
+    <message>
+        <source>Event %1 set %2 = %3, and the crash has undone that. Either nothing is saved after the change, or the value is left out, or it is not read back.</source>
+        <translation>Ereignis %1 hat %2 = %3 gesetzt, und der Absturz hat das zurückgenommen. Entweder wird nach der Änderung nichts gespeichert, oder der Wert fehlt dabei, oder er wird nicht wieder gelesen.</translation>
+    </message>
+    <message>
+        <source>Part %1 – failed; %2 of %3 passed, %4 given up</source>
+        <translation>Teil %1 – nicht bestanden; %2 von %3 gelungen, %4 aufgegeben</translation>
+    </message>
+    <message>
+        <source>with a crown; the number at each server is its term</source>
+        <translation>mit Krone; die Zahl an jedem Server ist sein Term</translation>
+    </message>
+    <message>
+        <source>dashed; it needs the votes of a majority</source>
+        <translation>gestrichelt; braucht die Stimmen einer Mehrheit</translation>
+    </message>
+    <message>
+        <source>this server has not heard so, or forgot it in a crash</source>
+        <translation>dieser Server hat es nicht erfahren oder beim Absturz vergessen</translation>
+    </message>
+    <message>
+        <source>refused %1</source>
+        <extracomment>A server has denied this candidate its vote</extracomment>
+        <translation>Nein zu %1</translation>
     </message>
 </context>
 </TS>

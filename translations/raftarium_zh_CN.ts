@@ -4846,10 +4846,6 @@ Scenario: %3
         <translation>获胜的是 S2，它把索引 2 传了下去。**每个新领导者都持有全部已提交的条目。**</translation>
     </message>
     <message>
-        <source>(a) S1 leads term 2, and has written x=2 at index 2. That has reached only S2: the crosses block the other messages.</source>
-        <translation>(a) S1 是任期 2 的领导者，在索引 2 写入了 x=2。它只传到了 S2：叉号拦下了其他消息。</translation>
-    </message>
-    <message>
         <source>After the last surprise, many expect four again. Have them compare the last terms.</source>
         <translation>经过刚才的意外，很多人以为又是四票。让他们比较最后的任期。</translation>
     </message>
@@ -4876,10 +4872,6 @@ Scenario: %3
     <message>
         <source>Start again without a leader, and suppose that all five timers have the same length. A candidate that does not win tries again in the next term.</source>
         <translation>重新开始，没有领导者，并假设五个计时器时长相同。没有获胜的候选人会在下一个任期重试。</translation>
-    </message>
-    <message>
-        <source>The network has cut off S1 and S2. The other three have elected S3 for term 2. S1 knows nothing of that, and will get a command.</source>
-        <translation>网络把 S1 和 S2 隔开了。另外三台选出 S3 领导任期 2。S1 对此一无所知，并且即将收到一条命令。</translation>
     </message>
     <message>
         <source>The network is whole again. S1 has seen term 2, and stepped down. Its entry was replaced. **A higher term deposes a leader.**</source>
@@ -4922,14 +4914,6 @@ Scenario: %3
         <translation>到目前为止，多数派有什么，领导者就提交什么。Raft 论文用图 8 检验了这一点。五份日志开头相同；请留意接下来的条目。</translation>
     </message>
     <message>
-        <source>S1 has crashed. S5 asked first, and leads term 2. The red marks point at the trouble: S1 has committed x=2, and S5 leads without it.</source>
-        <translation>S1 崩溃了。S5 最先请求投票，成为任期 2 的领导者。红色标记指出了问题：S1 已提交 x=2，而 S5 没有它却当上了领导者。</translation>
-    </message>
-    <message>
-        <source>S5 has written its own command at index 2, and repaired the others. S2 and S3 had already executed x=2. **A committed command was overwritten.**</source>
-        <translation>S5 在索引 2 写入了自己的命令，并修复了其他服务器。S2 和 S3 早已执行了 x=2。**已提交的命令被覆盖了。**</translation>
-    </message>
-    <message>
         <source>S1 collected the dashed entries as an old leader that was cut off. Meanwhile the others committed index 2 of term 2, which S1 lacks. Now S1 will campaign.</source>
         <translation>S1 作为被隔离的旧领导者，积累了这些虚线条目。其间其他服务器提交了任期 2 的索引 2，而 S1 没有它。现在 S1 将参选。</translation>
     </message>
@@ -4944,10 +4928,6 @@ Scenario: %3
     <message>
         <source>A client has sent x=3. It became an **entry** at index 1 of every log. It is final, or **committed**. Every server executes such entries, in the order of their indexes.</source>
         <translation>客户端发来了 x=3。它成为每份日志索引 1 处的**条目**。它已成定局，即**已提交**。每台服务器都按索引顺序执行这样的条目。</translation>
-    </message>
-    <message>
-        <source>Two more commands have reached S1. It sends them on, over a network that can delay and reorder messages. The large 1 in each entry is explained later.</source>
-        <translation>又有两条命令到达 S1。它把命令转发出去，而网络可能延迟消息、打乱顺序。每个条目里的大号 1 稍后解释。</translation>
     </message>
     <message>
         <source>A leader can crash, and the others must notice. So each follower has a **timer**. The arc around it is the time that is left.</source>
@@ -5022,10 +5002,6 @@ Scenario: %3
         <translation>问一问最多可以坏几台：两台。</translation>
     </message>
     <message>
-        <source>(c) S5 has crashed. S1 is back. It lost one election, and now leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has x=4.</source>
-        <translation>(c) S5 崩溃了。S1 回来，输掉一次选举后成为任期 4 的领导者。它把 x=2 复制给了 S3。随后它的消息被拦截，所以只有 S1 有 x=4。</translation>
-    </message>
-    <message>
         <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5. A server that comes back loses its first try, because the others have already voted in that term.</source>
         <translation>让大家举手投票，两人一组讨论，再投一次。按目前所学，答案似乎是“是”。可以指出 S5 最后的任期作为提示。回来的服务器第一次参选会失败，因为其他服务器在那个任期已经投过票。</translation>
     </message>
@@ -5044,6 +5020,30 @@ Scenario: %3
     <message>
         <source>- An entry is drawn dashed until it is committed, and dark while its server knows that it is.</source>
         <translation>- 条目在提交前画成虚线；服务器知道它已提交时画成深色。</translation>
+    </message>
+    <message>
+        <source>S1 has crashed. S5 asked first, and leads term 2. The red marks point at the trouble: S1 has committed x=2, and S5 leads without it. That breaks **Leader Completeness**.</source>
+        <translation>S1 崩溃了。S5 最先请求投票，成为任期 2 的领导者。红色标记指出了问题：S1 已提交 x=2，而 S5 没有它却当上了领导者。这违反了**领导者完整性**。</translation>
+    </message>
+    <message>
+        <source>S5 has written its own command at index 2, and repaired the others. S2 and S3 had executed x=2, so they still mark that index as done. **A committed command was overwritten.**</source>
+        <translation>S5 在索引 2 写入了自己的命令，并修复了其他服务器。S2 和 S3 早已执行了 x=2，所以仍把该索引标为已完成。**已提交的命令被覆盖了。**</translation>
+    </message>
+    <message>
+        <source>(a) S1 leads term 2, and has written x=2 at index 2. That has reached only S2: the crosses block entries, but not votes.</source>
+        <translation>(a) S1 是任期 2 的领导者，在索引 2 写入了 x=2。它只传到了 S2：叉号拦下条目，但不拦选票。</translation>
+    </message>
+    <message>
+        <source>(c) S5 has crashed. S1 is back. It lost one election, and now leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has the new x=4.</source>
+        <translation>(c) S5 崩溃了。S1 回来，输掉一次选举后成为任期 4 的领导者。它把 x=2 复制给了 S3。随后它的消息被拦截，所以只有 S1 有新的 x=4。</translation>
+    </message>
+    <message>
+        <source>Two more commands have reached S1. It sends them on in **AppendEntries** messages, which the network can delay and reorder. The large 1 in each entry is explained later.</source>
+        <translation>又有两条命令到达 S1。它用 **AppendEntries** 消息转发命令，而网络可能延迟消息、打乱顺序。每个条目里的大号 1 稍后解释。</translation>
+    </message>
+    <message>
+        <source>The network has cut off S1 and S2. The other three have elected S3 for term 2. S1 knows nothing of that, and a client will send it a command.</source>
+        <translation>网络把 S1 和 S2 隔开了。另外三台选出 S3 领导任期 2。S1 对此一无所知，一个客户端即将发给它一条命令。</translation>
     </message>
 </context>
 <context>
@@ -8844,10 +8844,6 @@ Click to go to the event that wrote it.</source>
         <translation>空格键</translation>
     </message>
     <message>
-        <source>play</source>
-        <translation>播放</translation>
-    </message>
-    <message>
         <source>next</source>
         <translation>前进</translation>
     </message>
@@ -8878,6 +8874,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>stop leader</source>
         <translation>停止领导者</translation>
+    </message>
+    <message>
+        <source>play/pause</source>
+        <translation>播放/暂停</translation>
     </message>
 </context>
 <context>
@@ -27733,10 +27733,6 @@ Click to go to the event that wrote it.</source>
         <translation>%2 对应的 %1 是 %3，但双方的日志只到索引 %4 为止一致。该值由事件 %5 设置。</translation>
     </message>
     <message>
-        <source>Event %1 set %2 = %3, and wrote to the disk. So it wrote before the change, or the value is not stored, or not read back.</source>
-        <translation>事件 %1 设置了 %2 = %3，也写了磁盘。因此要么写盘早于修改，要么该值没有保存或没有读回。</translation>
-    </message>
-    <message>
         <source>Event %1 set %2 = %3, and the disk did not change.</source>
         <translation>事件 %1 设置了 %2 = %3，而磁盘内容没有变化。</translation>
     </message>
@@ -27953,14 +27949,6 @@ Click to go to the event that wrote it.</source>
         <translation>Raft 的领导者选举</translation>
     </message>
     <message>
-        <source>the number below each name is the term</source>
-        <translation>名字下方的数字是任期</translation>
-    </message>
-    <message>
-        <source>✓ counts the votes that have reached it</source>
-        <translation>✓ 表示已收到的票数</translation>
-    </message>
-    <message>
         <source>Without its heartbeats, the election timers run down.</source>
         <translation>没有了它的心跳，选举计时器逐渐耗尽。</translation>
     </message>
@@ -27975,6 +27963,43 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Vote denied</source>
         <translation>拒绝投票</translation>
+    </message>
+    <message>
+        <source>the code that fills in %1</source>
+        <translation>填写 %1 的代码</translation>
+    </message>
+    <message>
+        <source>After the restart of %1 in event %2, its variable %3 was empty. So the snapshot is not stored, or not read back.</source>
+        <translation>%1 在事件 %2 重启后，它的变量 %3 是空的。因此快照没有保存或没有读回。</translation>
+    </message>
+    <message>
+        <source>%1, whose log ends at index %2, refuses with %3 = %4. Either that value or the leader&apos;s use of it may be wrong.</source>
+        <translation>%1 的日志止于索引 %2，它以 %3 = %4 拒绝。可能是这个值有误，也可能是领导者用错了它。</translation>
+    </message>
+    <message>
+        <source>Event %1 set %2 = %3, and the crash has undone that. Either nothing is saved after the change, or the value is left out, or it is not read back.</source>
+        <translation>事件 %1 设置了 %2 = %3，崩溃后这一修改丢失了。要么修改之后没有保存，要么保存时漏掉了该值，要么没有读回。</translation>
+    </message>
+    <message>
+        <source>Part %1 – failed; %2 of %3 passed, %4 given up</source>
+        <translation>部分 %1，未通过；%3 个中通过 %2 个，放弃 %4 个</translation>
+    </message>
+    <message>
+        <source>with a crown; the number at each server is its term</source>
+        <translation>带皇冠；每台服务器上的数字是它的任期</translation>
+    </message>
+    <message>
+        <source>dashed; it needs the votes of a majority</source>
+        <translation>虚线；需要多数派的选票</translation>
+    </message>
+    <message>
+        <source>this server has not heard so, or forgot it in a crash</source>
+        <translation>这台服务器还不知道，或在崩溃时忘记了</translation>
+    </message>
+    <message>
+        <source>refused %1</source>
+        <extracomment>A server has denied this candidate its vote</extracomment>
+        <translation>拒绝了 %1</translation>
     </message>
 </context>
 </TS>

@@ -138,6 +138,8 @@ void PresentationCommands::removeBookmark() {
 }
 
 void PresentationCommands::toNextBookmark() {
+    if (presentation_)
+        presentation_->endPartitioning();
     if (lecture_.shown())
         return lecture_.next();
     if (lessons_.guide() != nullptr)
@@ -156,6 +158,8 @@ void PresentationCommands::toNextBookmark() {
 }
 
 void PresentationCommands::toPreviousBookmark() {
+    if (presentation_)
+        presentation_->endPartitioning();
     if (lecture_.shown())
         return lecture_.back();
     if (lessons_.guide() != nullptr)

@@ -78,7 +78,7 @@ std::vector<scene::KeyHint> KeyHints::keys() const {
                 {".", tr("black").toStdString()},
                 close};
     return {{tr("Page Down").toStdString(), tr("next").toStdString()},
-            {tr("Space").toStdString(), tr("play").toStdString()},
+            {tr("Space").toStdString(), tr("play/pause").toStdString()},
             {"S", tr("stop leader").toStdString()},
             {"P", tr("partition").toStdString()},
             {":", tr("command").toStdString()},
@@ -417,6 +417,11 @@ void PresentationWindow::showOn(QScreen* screen) {
     windowHandle()->setScreen(screen);
     showFullScreen();
     activateWindow();
+}
+
+void PresentationWindow::endPartitioning() {
+    if (stage_->isPartitioning())
+        stage_->cancel();
 }
 
 /// Closes the panel, or cancels what is in progress on the stage; otherwise ends the presentation.

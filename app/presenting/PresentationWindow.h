@@ -88,6 +88,8 @@ public:
     [[nodiscard]] const ViewState& view() const { return own_; }
     [[nodiscard]] bool isBlack() const { return black_->isVisibleTo(this); }
     void toggleBlack();
+    /// Ends the drawing of a partition, if the presenter has begun one.
+    void endPartitioning();
     void setShowsLogs(bool shows);
     [[nodiscard]] bool showsLogs() const { return logs_->isVisibleTo(this); }
     /// Opens the command line for a server, or for the leader if `server` is 0; Esc closes it.

@@ -56,9 +56,10 @@ static std::set<scene::MessageWay> distractionsAt(ExportSource& source, const ra
     return hidden;
 }
 
-/// A page has room for six rings. Actions, leaders and changes of logs stay even if there are more of them.
-static void dropMinorMoments(std::vector<KeyMoment>& moments, const raft::Timeline& timeline) {
-    constexpr std::size_t kRingsOnPage = 6;
+/// A page has room for two lines of panels and a legend. Actions, leaders and changes of logs stay even if there are
+/// more of them.
+static void dropMinorMoments(std::vector<KeyMoment>& moments, const raft::Timeline& timeline, bool hasRows) {
+    const std::size_t most = hasRows ? 8 : 6;
     constexpr std::uint16_t kMajor =
         raft::mark::kAction | raft::mark::kLeader | raft::mark::kCommit | raft::mark::kDeleted;
     const auto has = [&](std::size_t i, std::uint16_t marks) {
@@ -66,10 +67,9 @@ static void dropMinorMoments(std::vector<KeyMoment>& moments, const raft::Timeli
         return moment.events > 0 && (timeline.history(moment.branch).record(moment.events - 1).marks & marks) != 0;
     };
     // The calm at both ends goes first, and then the details of the earliest elections.
-    if (moments.size() > kRingsOnPage && has(moments.size() - 2, raft::mark::kLeader) &&
-        !has(moments.size() - 1, kMajor))
+    if (moments.size() > most && has(moments.size() - 2, raft::mark::kLeader) && !has(moments.size() - 1, kMajor))
         moments.pop_back();
-    for (std::size_t i = 0; moments.size() > kRingsOnPage && i + 1 < moments.size();) {
+    for (std::size_t i = 0; moments.size() > most && i + 1 < moments.size();) {
         if (has(i, kMajor))
             ++i;
         else
@@ -117,11 +117,12 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
                                       const ExportProgress& progress) {
     constexpr std::size_t kLetters = 26;
     constexpr double kPanelGap = 10;
+    constexpr double kCaptionSize = 14;
     auto moments = keyMomentsOf(source, settings, progress);
     if (!moments)
         return tl::unexpected(moments.error());
-    if (settings.paper && source.bookmarked().empty() && !layout.look.options.hasRows())
-        dropMinorMoments(*moments, source.timeline());
+    if (settings.paper && source.bookmarked().empty())
+        dropMinorMoments(*moments, source.timeline(), layout.look.options.hasRows());
     if (moments->size() > kLetters)
         return raft::failure(
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
@@ -137,9 +138,10 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     scene::SheetLook look = layout.look;
     const std::size_t columns = divideIntoPanels(look, settings, moments->size(), servers, longest);
 
-    const scene::Font font{14, scene::Weight::semiBold};
     const bool isLettered = std::ranges::all_of(
         *moments, [](const KeyMoment& each) { return each.text.starts_with('(') || each.text.starts_with("（"); });
+    // In one column, the reasons would make the figure higher than the page.
+    const bool isWide = !settings.paper || settings.paper->width() > kColumn;
     scene::Sketch sketch(look.theme, pictureMeasure());
     scene::LegendMarks marks;
     scene::Point corner;
@@ -153,10 +155,17 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         for (const scene::PlacedPicture& part : panel.parts)
             sketch.picture(part.picture, corner + scene::Point{part.place.x, part.place.y});
         const std::string text = (isLettered ? "" : std::string{'(', static_cast<char>('a' + i), ')', ' '}) + each.text;
-        const auto lines = scene::wrapped(pictureMeasure(), text, font, look.size.width - 2 * kPanelGap, text.size());
-        bottom = std::max(bottom, sketch.lines(corner + scene::Point{kPanelGap, look.size.height}, lines, font,
-                                               look.theme.ink, 1.3 * font.size, font.size) +
-                                      2 * kPanelGap);
+        double y = corner.y + look.size.height;
+        for (const auto& [words, weight] :
+             {std::pair(text, scene::Weight::semiBold), std::pair(isWide ? each.reason : "", scene::Weight::regular)}) {
+            const scene::Font font{kCaptionSize, weight};
+            if (words.empty())
+                continue;
+            const auto lines =
+                scene::wrapped(pictureMeasure(), words, font, look.size.width - 2 * kPanelGap, words.size());
+            y = sketch.lines({corner.x + kPanelGap, y}, lines, font, look.theme.ink, 1.3 * font.size, font.size);
+        }
+        bottom = std::max(bottom, y + 2 * kPanelGap);
     }
     const scene::Size size{layout.look.size.width, bottom};
     const scene::Picture all{size, look.theme.stage, {std::move(sketch).layer(scene::LayerKind::bodies, true)}, {}};

@@ -57,6 +57,11 @@ TEST_F(Handouts, AFigureHasItsPanelsAndExplainsOnlyItsMarks) {
     EXPECT_FALSE(figure.contains(">Snapshot<"));
 }
 
+TEST_F(Handouts, RowsNameTheServersThatRefusedACandidate) {
+    file = scenario("figure-8-e");
+    EXPECT_EQ(exported("a.svg", "--layout rows --size slide --text letters").count(">refused S5<"), 2);
+}
+
 TEST_F(Handouts, FiguresShowWhatDiffersTheUnitAndThePartition) {
     const QString ring = exported("a.svg", "--layout ring --to #79 --text letters");
     EXPECT_TRUE(ring.contains(">x=2<") && ring.contains(">x=3<"));

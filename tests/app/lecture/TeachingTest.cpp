@@ -87,6 +87,17 @@ protected:
 
 // ---- Giving it.
 
+TEST_F(Teaching, PageDownEndsTheDrawingOfAPartition) {
+    addFigure8();
+    present();
+    const auto* shown = projector().findChild<StageView*>();
+    QTest::keyClick(&projector(), Qt::Key_P);
+    ASSERT_TRUE(shown->isBusy());
+
+    QTest::keyClick(&projector(), Qt::Key_PageDown);
+    EXPECT_FALSE(shown->isBusy());
+}
+
 TEST_F(Teaching, PageDownPlaysToTheNextStepAndStops) {
     addFigure8();
     talk().goTo(3);

@@ -63,7 +63,7 @@ TEST_F(UncaptionedRun, AsAFigureShowsTheWinningVotesAndExplainsTheServers) {
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     const QByteArray figure = file.readAll();
 
-    for (const char* text : {">3 of 5 ✓<", ">Leader<", ">Follower<", ">Candidate<", ">Stopped<"})
+    for (const char* text : {">3 of 5 ✓<", "votes of 3 of", ">Leader<", ">Follower<", ">Candidate<", ">Stopped<"})
         EXPECT_TRUE(figure.contains(text)) << text;
     EXPECT_TRUE(figure.contains(">(f) ") && !figure.contains(">(g) ")) << "six of its ten steps fit on a page";
 }

@@ -17,8 +17,8 @@ raft::Text noEntriesNote(const Frame& frame) {
     const auto& hosts = frame.cluster.hosts();
     const bool isUnknown =
         std::any_of(hosts.begin(), hosts.end(), [](const raft::Host& host) { return !host.knows(raft::part::kLog); });
-    return isUnknown                     ? QT_TRANSLATE_NOOP("text", "Log contents unknown")
-           : !frame.options.inWindow     ? QT_TRANSLATE_NOOP("text", "No entries yet")
+    return isUnknown                                               ? QT_TRANSLATE_NOOP("text", "Log contents unknown")
+           : !frame.options.inWindow || frame.options.presentation ? QT_TRANSLATE_NOOP("text", "No entries yet")
            : frame.cluster.leader() != 0 ? QT_TRANSLATE_NOOP("text", "No entries yet. Type a command such as set x 1.")
                                          : QT_TRANSLATE_NOOP("text", "No entries yet, and no leader.");
 }

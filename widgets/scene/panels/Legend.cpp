@@ -29,6 +29,7 @@ constexpr double kServerRadius = 45;
 constexpr double kSmallServerRadius = 30;
 constexpr double kWideSample = 122;
 constexpr double kNarrowSample = 92;
+constexpr double kSampleHeight = 34;
 constexpr double kSampleGap = 18;
 
 /// Draws samples, each centred in a place.
@@ -221,7 +222,7 @@ struct Item {
     const char* name;
     const char* words;
     /// The height of the sample at a text scale of 1.
-    double height = 34;
+    double height = kSampleHeight;
     /// Replaces `words` below a figure; can be null.
     const char* inFigure = nullptr;
 };
@@ -234,12 +235,12 @@ struct Group {
 const std::vector<Group> kSamples{
     {QT_TRANSLATE_NOOP("text", "Servers"),
      {{&Samples::leader, QT_TRANSLATE_NOOP("text", "Leader"), QT_TRANSLATE_NOOP("text", "filled, with a crown"), 106,
-       QT_TRANSLATE_NOOP("text", "the number below each name is the term")},
+       QT_TRANSLATE_NOOP("text", "with a crown; the number at each server is its term")},
       {&Samples::follower, QT_TRANSLATE_NOOP("text", "Follower"),
        QT_TRANSLATE_NOOP("text", "the grey arc is the time that is left on its election timer"), 106},
       {&Samples::candidate, QT_TRANSLATE_NOOP("text", "Candidate"),
        QT_TRANSLATE_NOOP("text", "dashed, with a mark for each vote"), 132,
-       QT_TRANSLATE_NOOP("text", "✓ counts the votes that have reached it")},
+       QT_TRANSLATE_NOOP("text", "dashed; it needs the votes of a majority")},
       {&Samples::learner, QT_TRANSLATE_NOOP("text", "Learner"),
        QT_TRANSLATE_NOOP("text", "smaller: it follows the log, and has no vote"), 92},
       {&Samples::stopped, QT_TRANSLATE_NOOP("text", "Stopped"),
@@ -266,7 +267,8 @@ const std::vector<Group> kSamples{
      {{EntryState::uncommitted, QT_TRANSLATE_NOOP("text", "Not committed"),
        QT_TRANSLATE_NOOP("text", "term 2, command z=9; it may still be lost")},
       {EntryState::committed, QT_TRANSLATE_NOOP("text", "Committed"),
-       QT_TRANSLATE_NOOP("text", "this server does not know it yet")},
+       QT_TRANSLATE_NOOP("text", "this server does not know it yet"), kSampleHeight,
+       QT_TRANSLATE_NOOP("text", "this server has not heard so, or forgot it in a crash")},
       {EntryState::known, QT_TRANSLATE_NOOP("text", "Known"),
        QT_TRANSLATE_NOOP("text", "this server knows that it is committed")},
       {EntryState::applied, QT_TRANSLATE_NOOP("text", "Applied"),
@@ -517,7 +519,6 @@ LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster) {
     const StageFacts facts = factsOf(Frame{cluster, cluster.now()});
     std::set<Id> things;
     std::size_t serverTexts = 0;
-    bool hasRows = false;
     for (const Layer& layer : picture.layers) {
         for (const Primitive& each : layer.primitives) {
             // In rows, these two are mostly words, which need no legend.
@@ -525,7 +526,6 @@ LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster) {
             if (!isProgress || !std::holds_alternative<Text>(each.shape))
                 things.insert(each.id);
             serverTexts += each.id.subject == Subject::server && std::holds_alternative<Text>(each.shape) ? 1 : 0;
-            hasRows = hasRows || each.id.subject == Subject::indexHeader;
         }
     }
     const auto isAlike = []<class One, class Other>(const One& one, const Other& other) {
@@ -537,8 +537,7 @@ LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster) {
             return one == other;
     };
     // A small disc has only a name and a term. A large one names its role, and a dot does not look like the samples.
-    const bool hasSmallDiscs =
-        !hasRows && serverTexts > facts.servers.size() && serverTexts <= 2 * facts.servers.size();
+    const bool hasSmallDiscs = serverTexts > facts.servers.size() && serverTexts <= 2 * facts.servers.size();
     LegendMarks marks;
     for (const Id& id : things) {
         for (const Samples::Sample& sample : samplesFor(id, cluster, facts, hasSmallDiscs)) {

@@ -81,10 +81,11 @@ private:
         const double middle = baseline - kCapHeight * plain_.size / 2;
         drawIndexes(baseline);
         words_.show({Subject::indexHeader, 0, 0, 0});
-        if (geometry_.columns == 0)
-            write(canvas_.words.say(noEntriesNote(frame_)), {geometry_.cells.x, middle}, rows_.notes.x, plain_,
-                  theme_.soft);
-        else if (facts_.clients.empty())
+        const std::string note = geometry_.columns == 0 ? canvas_.words.say(noEntriesNote(frame_)) : std::string();
+        // In print, a note that is cut off looks like an accident.
+        if (!note.empty() && (!frame_.options.isRecording || fits(note, plain_, rows_.notes.x - geometry_.cells.x)))
+            write(note, {geometry_.cells.x, middle}, rows_.notes.x, plain_, theme_.soft);
+        else if (note.empty() && facts_.clients.empty())
             words_.text({geometry_.cells.x - 8, baseline},
                         elided(canvas_.measure, canvas_.words.say(QT_TRANSLATE_NOOP("text", "index")), plain_,
                                geometry_.cells.x - 10),
@@ -235,11 +236,26 @@ private:
         return geometry_.rowStep >= labelFont(geometry_, Weight::bold).size + 3.4 * plain_.size;
     }
 
+    /// Names a candidate of the server's term that has got its refusal; empty if there is none.
+    [[nodiscard]] std::string refusalWords(const ServerFact& voter) const {
+        const auto isRefusal = [&voter](const VoteFact& each) {
+            return each.voter == voter.id && each.answer == Answer::denied;
+        };
+        for (const ServerFact& each : facts_.servers) {
+            if (each.term == voter.term && std::any_of(each.votes.begin(), each.votes.end(), isRefusal))
+                //: A server has denied this candidate its vote
+                return canvas_.words.say({QT_TRANSLATE_NOOP("text", "refused %1"), {each.name}});
+        }
+        return {};
+    }
+
     [[nodiscard]] std::string voteWords(const ServerFact& fact) const {
         if (fact.showsVote())
             return votedWords(fact, canvas_.words);
-        if (fact.health == Health::stopped || fact.votes.empty())
+        if (fact.health == Health::stopped)
             return {};
+        if (fact.votes.empty())
+            return refusalWords(fact);
         const auto granted = std::count_if(fact.votes.begin(), fact.votes.end(),
                                            [](const VoteFact& each) { return each.answer == Answer::granted; });
         return canvas_.words.say({QT_TRANSLATE_NOOP("text", "%1 of %2 votes"),
