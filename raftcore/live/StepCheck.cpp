@@ -261,6 +261,10 @@ void StepJudge::checkCommit() {
             report(Rule::appendEntriesReceiver5,
                    QT_TRANSLATE_NOOP("text", "%1 commits its entry %2 of term %3, which its leader %4 does not hold."),
                    {number(last), number(log_->termAt(last)), nameOf(request->sent.message.from)});
+        else if (const AppendEntries* append = appendOf(request); append && !leads && last > append->leaderCommit)
+            report(Rule::appendEntriesReceiver5,
+                   QT_TRANSLATE_NOOP("text", "%1 commits entry %2, although the leaderCommit of %3 is only %4."),
+                   {number(last), nameOf(request->sent.message.from), number(append->leaderCommit)});
     } else if (leads) {
         checkMajority(last);
     }

@@ -204,7 +204,8 @@ private:
 
     /// Finds a cause that lies elsewhere than in the rule's own variable; false if there is none.
     bool traceCause(const TracedStep& step) {
-        if (failure_.rule == Rule::leaders4)
+        // A matchIndex beyond the log also makes a leader panic.
+        if (failure_.rule == Rule::leaders4 || (!failure_.rule && clusterBefore(step.event).leader() == step.server))
             return traceMatchIndex(step);
         const SentMessage* arrived = step.note->arrived;
         if (failure_.rule == Rule::installSnapshotReceiver8)
@@ -456,6 +457,9 @@ private:
             else if (step->event == failure_.event)
                 tellOrigin(typeOf(letter->sent));
         }
+        if (step->note->isStart && step->time == 0 &&
+            clusterBefore(step->event + 1).server(step->server).persistent.log.lastIndex() > 0)
+            addDetail(QT_TRANSLATE_NOOP("text", "This includes an AppendEntries that gave it its starting log."));
         std::vector<std::string> changes;
         for (const VariableChange& each : step->changes) {
             if (each.differs() || step->note->isStart)

@@ -98,6 +98,13 @@ TEST(LabFindings, AWrongFieldLeadsToTheServerThatSentIt) {
         EXPECT_NE(text.find(place), std::string::npos) << text;
 }
 
+TEST(LabFindings, CommittingBeyondLeaderCommitLeadsToTheFollower) {
+    SKIP_WITHOUT("go");
+    const std::string text =
+        diagnosisOfChange("LeaderCommit < index {", "LeaderCommit > index { // here", "first-commands").first;
+    EXPECT_TRUE(text.starts_with("AppendEntries") && text.find("commitIndex") != std::string::npos) << text;
+}
+
 TEST(LabFindings, ASnapshotThatIsNotReadBackLeadsToMake) {
     SKIP_WITHOUT("go");
     const std::string text =
