@@ -5029,10 +5029,6 @@ Szenario: %3
         <translation>- Ein Eintrag ist gestrichelt, bis er committet ist, und dunkel, solange sein Server das weiß.</translation>
     </message>
     <message>
-        <source>S1 has crashed. S5 asked first, and leads term 2. The red marks point at the trouble: S1 has committed x=2, and S5 leads without it. That breaks **Leader Completeness**.</source>
-        <translation>S1 ist abgestürzt. S5 hat zuerst gefragt und ist Leader in Term 2. Die roten Marken zeigen das Problem: S1 hat x=2 committet, und S5 führt ohne diesen Eintrag. Das verletzt **Leader Completeness**.</translation>
-    </message>
-    <message>
         <source>S5 has written its own command at index 2, and repaired the others. S2 and S3 had executed x=2, so they still mark that index as done. **A committed command was overwritten.**</source>
         <translation>S5 hat an Index 2 seinen eigenen Befehl geschrieben und die anderen repariert. S2 und S3 hatten x=2 ausgeführt und halten den Index für erledigt. **Ein committeter Befehl wurde überschrieben.**</translation>
     </message>
@@ -5051,6 +5047,10 @@ Szenario: %3
     <message>
         <source>The network has cut off S1 and S2. The other three have elected S3 for term 2. S1 knows nothing of that, and a client will send it a command.</source>
         <translation>Das Netz hat S1 und S2 abgetrennt. Die anderen drei haben S3 für Term 2 gewählt. S1 weiß nichts davon, und ein Client wird ihm einen Befehl schicken.</translation>
+    </message>
+    <message>
+        <source>S1 has crashed, and the split is over. S5 asked first, and leads term 2. The red marks show the trouble: S1 has committed x=2, and S5 leads without it. That breaks **Leader Completeness**.</source>
+        <translation>S1 ist abgestürzt, das Netz ist wieder ganz. S5 fragte zuerst und führt Term 2. Die roten Marken zeigen das Problem: S1 hat x=2 committet, und S5 führt ohne diesen Eintrag. Das verletzt **Leader Completeness**.</translation>
     </message>
 </context>
 <context>
@@ -27979,10 +27979,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Wahl des Leaders in Raft</translation>
     </message>
     <message>
-        <source>Without its heartbeats, the election timers run down.</source>
-        <translation>Ohne seine Heartbeats laufen die Wahltimer ab.</translation>
-    </message>
-    <message>
         <source>It does not wait for more replies.</source>
         <translation>Er wartet nicht auf weitere Antworten.</translation>
     </message>
@@ -28030,6 +28026,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>refused %1</source>
         <extracomment>A server has denied this candidate its vote</extracomment>
         <translation>Nein zu %1</translation>
+    </message>
+    <message>
+        <source>%1 commits entry %2, although the leaderCommit of %3 is only %4.</source>
+        <translation>%1 committet Eintrag %2, obwohl leaderCommit von %3 nur %4 ist.</translation>
+    </message>
+    <message>
+        <source>This includes an AppendEntries that gave it its starting log.</source>
+        <translation>Dazu gehört ein AppendEntries, das ihm sein Anfangslog gab.</translation>
+    </message>
+    <message>
+        <source>After its last heartbeats, the election timers run down.</source>
+        <translation>Nach seinen letzten Heartbeats laufen die Wahltimer ab.</translation>
+    </message>
+    <message>
+        <source>It has already heard from %1.</source>
+        <translation>Von %1 hat er schon Antwort.</translation>
     </message>
 </context>
 </TS>

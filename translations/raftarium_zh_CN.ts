@@ -5022,10 +5022,6 @@ Scenario: %3
         <translation>- 条目在提交前画成虚线；服务器知道它已提交时画成深色。</translation>
     </message>
     <message>
-        <source>S1 has crashed. S5 asked first, and leads term 2. The red marks point at the trouble: S1 has committed x=2, and S5 leads without it. That breaks **Leader Completeness**.</source>
-        <translation>S1 崩溃了。S5 最先请求投票，成为任期 2 的领导者。红色标记指出了问题：S1 已提交 x=2，而 S5 没有它却当上了领导者。这违反了**领导者完整性**。</translation>
-    </message>
-    <message>
         <source>S5 has written its own command at index 2, and repaired the others. S2 and S3 had executed x=2, so they still mark that index as done. **A committed command was overwritten.**</source>
         <translation>S5 在索引 2 写入了自己的命令，并修复了其他服务器。S2 和 S3 早已执行了 x=2，所以仍把该索引标为已完成。**已提交的命令被覆盖了。**</translation>
     </message>
@@ -5044,6 +5040,10 @@ Scenario: %3
     <message>
         <source>The network has cut off S1 and S2. The other three have elected S3 for term 2. S1 knows nothing of that, and a client will send it a command.</source>
         <translation>网络把 S1 和 S2 隔开了。另外三台选出 S3 领导任期 2。S1 对此一无所知，一个客户端即将发给它一条命令。</translation>
+    </message>
+    <message>
+        <source>S1 has crashed, and the split is over. S5 asked first, and leads term 2. The red marks show the trouble: S1 has committed x=2, and S5 leads without it. That breaks **Leader Completeness**.</source>
+        <translation>S1 崩溃了，分区也结束了。S5 最先请求投票，成为任期 2 的领导者。红色标记指出了问题：S1 已提交 x=2，而 S5 没有它却当上了领导者。这违反了**领导者完整性**。</translation>
     </message>
 </context>
 <context>
@@ -27949,10 +27949,6 @@ Click to go to the event that wrote it.</source>
         <translation>Raft 的领导者选举</translation>
     </message>
     <message>
-        <source>Without its heartbeats, the election timers run down.</source>
-        <translation>没有了它的心跳，选举计时器逐渐耗尽。</translation>
-    </message>
-    <message>
         <source>It does not wait for more replies.</source>
         <translation>它不再等待其余的答复。</translation>
     </message>
@@ -28000,6 +27996,22 @@ Click to go to the event that wrote it.</source>
         <source>refused %1</source>
         <extracomment>A server has denied this candidate its vote</extracomment>
         <translation>拒绝了 %1</translation>
+    </message>
+    <message>
+        <source>%1 commits entry %2, although the leaderCommit of %3 is only %4.</source>
+        <translation>%1 提交了条目 %2，而 %3 的 leaderCommit 只有 %4。</translation>
+    </message>
+    <message>
+        <source>This includes an AppendEntries that gave it its starting log.</source>
+        <translation>其中包括一条把初始日志交给它的 AppendEntries。</translation>
+    </message>
+    <message>
+        <source>After its last heartbeats, the election timers run down.</source>
+        <translation>它最后的心跳过后，选举计时器逐渐耗尽。</translation>
+    </message>
+    <message>
+        <source>It has already heard from %1.</source>
+        <translation>它已经收到了 %1 的答复。</translation>
     </message>
 </context>
 </TS>

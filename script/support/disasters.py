@@ -11,14 +11,16 @@ import typing
 HEAD = """\
 # The shortest disasters
 
-You want a short run that shows why a rule is needed. Choose a [mistake](files.md#mistakes) from the table, and [search](search.md) for its run:
+You want a short run that shows why a rule is needed. Choose a [mistake](files.md#mistakes) from the table, and
+[search](search.md) for its run:
 
 ```sh
 raftarium explore --defect forgetVote -o found.raft
 ```
 
-The table has each mistake that breaks a promise. Where the search could not rule out a shorter run, the table says up to which length it has seen all
-runs. `script/disasters` writes this page; the seconds are from {cores} cores, and only show which searches take long.
+The table has each mistake that breaks a promise. Where the search could not rule out a shorter run, the table says up to which length
+it has seen all runs.
+`script/disasters` writes this page; the seconds are from {cores} cores, and only show which searches take long.
 
 | mistake | breaks | steps | shortest? | servers | limits | situations | seconds | MB |
 |---|---|--:|---|--:|---|--:|--:|--:|"""

@@ -39,7 +39,7 @@ scene::Sheet figureOf(ExportSource& source, const ExportSettings& settings, cons
 }
 
 /// The program's own captions speak of no reply but a vote, and other ticks would be taken for votes. The first
-/// panel has none, since its election was not shown.
+/// panel has none, since its election was not shown. The heartbeats of a stopped server would make it look alive.
 static std::set<scene::MessageWay> distractionsAt(ExportSource& source, const raft::Moment& moment, bool isFirst) {
     if (!source.bookmarked().empty())
         return {};
@@ -49,8 +49,12 @@ static std::set<scene::MessageWay> distractionsAt(ExportSource& source, const ra
     for (const raft::InFlight& each : cluster.inFlight()) {
         const raft::Host* receiver = cluster.findHost(each.message->to);
         const bool isToldVote = !isFirst && each.message->kind() == raft::MessageKind::requestVoteReply;
-        if (each.message->isReply() && !isToldVote && receiver &&
-            receiver->server.state().role != raft::Role::candidate)
+        const raft::Host* sender = cluster.findHost(each.message->from);
+        if (!receiver || !sender)
+            continue;
+        const bool isStrayHeartbeat = each.message->isHeartbeat() && (receiver->stopped || sender->stopped);
+        if (isStrayHeartbeat ||
+            (each.message->isReply() && !isToldVote && receiver->server.state().role != raft::Role::candidate))
             hidden.emplace(each.cause, receiver->id());
     }
     return hidden;

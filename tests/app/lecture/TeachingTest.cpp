@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "tests/support/window/WindowFixture.h"
 #include "widgets/explore/MomentQuestions.h"
 #include "widgets/export/Export.h"
+#include "widgets/export/ExportSettings.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/Languages.h"
 
@@ -385,6 +387,17 @@ TEST_F(Teaching, AfterACrashTheProposedQuestionHasAnAnswer) {
     ask(0, "Its timer ran out first.");
 
     EXPECT_NE(steps().find("Question: Who will lea|Answer: S"), std::string::npos) << steps();
+}
+
+TEST_F(Teaching, TheLayoutOfARunsExportIsNotForcedOnALecture) {
+    addFigure8();
+    Settings().lastExport.set({{"kind", static_cast<int>(ExportKind::deck)}, {"layout", 1}});
+    activate();
+    key(Qt::Key_E, Qt::ControlModifier);
+
+    auto* dialog = find<QDialog>("exportDialog");
+    EXPECT_EQ(dialog->findChild<QComboBox*>("layout")->currentText(), "As in each example");
+    dialog->reject();
 }
 
 TEST_F(Teaching, AQuestionIsAddedAndCorrectedInThePanel) {

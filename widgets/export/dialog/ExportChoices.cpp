@@ -485,7 +485,9 @@ void ExportChoices::applyChoices() {
 
 void ExportChoices::setPurpose(ExportPurpose purpose, bool isRun) {
     const Kind kind = kind_ = kindFor(purpose);
-    isRun_ = isRun;
+    // A layout that suits one run must not be forced on all examples of a lecture.
+    if (std::exchange(isRun_, isRun) && !isRun)
+        layout_->setCurrentIndex(0);
     const bool isForReadme = purpose == ExportPurpose::readme;
     if (kind == Kind::video && isForReadme != (video_->currentIndex() == kReadmeGif))
         video_->setCurrentIndex(isForReadme ? kReadmeGif : 0);

@@ -316,7 +316,10 @@ void ExportDialog::choose(const QVariantMap& before) {
         renameFile();
     }
     purposes_->setPurpose(ExportChoices::purposeIn(before));
-    choices_->choose(before);
+    QVariantMap fitting = before;
+    if (!isRun() && !before.contains(QStringLiteral("lessons")))
+        fitting.remove(QStringLiteral("layout"));
+    choices_->choose(fitting);
 }
 
 void ExportDialog::repeat(const QVariantMap& before, bool isSameRun) {
@@ -330,8 +333,8 @@ void ExportDialog::repeat(const QVariantMap& before, bool isSameRun) {
     });
     if (before.isEmpty() || same == offers_.end())
         return;
-    choose(before);
     chooseOffer(static_cast<int>(same - offers_.begin()));
+    choose(before);
     path_->setText(before.value(QStringLiteral("file")).toString());
     run();
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/frame/StageFacts.h"
+#include "widgets/scene/frame/Revealing.h"
 
 #include <algorithm>
 

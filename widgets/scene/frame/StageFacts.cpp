@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/Parting.h"
 #include "widgets/scene/frame/Details.h"
+#include "widgets/scene/frame/Revealing.h"
 
 #include <algorithm>
 #include <tuple>

@@ -324,10 +324,6 @@ struct StageFacts {
 
 StageFacts factsOf(const Frame& frame);
 
-/// Simplifies the stage for complete beginners: removes everything that has not been revealed from the facts. Each
-/// server is shown as its value, and each entry as its command.
-void showOnly(const raft::Reveals& revealed, const raft::Cluster& cluster, StageFacts& facts);
-
 /// The rules that are turned off, starting with those that are off for all servers.
 std::vector<DefectFact> defectsIn(const raft::Cluster& cluster);
 

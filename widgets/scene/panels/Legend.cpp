@@ -147,7 +147,10 @@ private:
         return stageSizes((isForFigure_ ? kSmallServerRadius : kServerRadius) * unit_, texts, {5, 5, 5},
                           {0, 0, 900 * unit_, 600 * unit_});
     }
-    void server(const Rect& place, const ServerFact& fact, bool isChosen = false) const {
+    void server(const Rect& place, ServerFact fact, bool isChosen = false) const {
+        // A name from the figure would be read as a statement about that server.
+        if (isForFigure_)
+            fact.name = "S";
         StageLayout layout;
         layout.sizes = sizes();
         Seat seat;

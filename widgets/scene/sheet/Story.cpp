@@ -273,12 +273,10 @@ private:
         raft::EventIndex events = win;
         while (events > earliest && votersAfter(events - 1) == voters)
             --events;
-        beats_.push_back(
-            {events,
-             {words_.say({QT_TRANSLATE_NOOP("text", "%1 gets votes from %2"),
-                          {timeline_.present().nameOf(winner), enumeration(voters, words_)}}),
-              words_.say(QT_TRANSLATE_NOOP(
-                  "text", "With its own vote, it wins as soon as enough of these replies have arrived."))}});
+        beats_.push_back({events,
+                          {words_.say({QT_TRANSLATE_NOOP("text", "%1 gets votes from %2"),
+                                       {timeline_.present().nameOf(winner), enumeration(voters, words_)}}),
+                           countOfVotes(history_.stateAfter(events), winner, words_)}});
     }
 
     /// That is so in a short run without captions.

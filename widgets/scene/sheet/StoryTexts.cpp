@@ -2,6 +2,7 @@
 #include "widgets/scene/sheet/StoryTexts.h"
 
 #include "raftcore/values/Typesetting.h"
+#include "widgets/scene/picture/Joining.h"
 
 #include <algorithm>
 #include <utility>
@@ -35,7 +36,7 @@ std::string electionReasonOf(const ExplainedEvent& explained, const raft::Cluste
     if (record.server == 0)
         return {};
     if ((record.marks & raft::mark::kStop) != 0 && record.server == before.leader() && hasRunningTimers(before))
-        return words.say(QT_TRANSLATE_NOOP("text", "Without its heartbeats, the election timers run down."));
+        return words.say(QT_TRANSLATE_NOOP("text", "After its last heartbeats, the election timers run down."));
     if ((record.marks & (raft::mark::kElection | raft::mark::kLeader)) == 0)
         return {};
     const auto isVote = [&record](const raft::InFlight& each) {
@@ -47,6 +48,20 @@ std::string electionReasonOf(const ExplainedEvent& explained, const raft::Cluste
         std::count_if(before.inFlight().begin(), before.inFlight().end(), isVote) > 1)
         return raft::sideBySide(reason, words.say(QT_TRANSLATE_NOOP("text", "It does not wait for more replies.")));
     return reason;
+}
+
+std::string countOfVotes(const raft::Cluster& cluster, raft::ServerId candidate, const Words& words) {
+    std::vector<std::string> counted;
+    for (const raft::ServerId voter : cluster.server(candidate).votesGranted) {
+        if (voter != candidate)
+            counted.push_back(cluster.nameOf(voter));
+    }
+    const std::string rule = words.say(
+        QT_TRANSLATE_NOOP("text", "With its own vote, it wins as soon as enough of these replies have arrived."));
+    return counted.empty()
+               ? rule
+               : raft::sideBySide(rule, words.say({QT_TRANSLATE_NOOP("text", "It has already heard from %1."),
+                                                   {enumeration(counted, words)}}));
 }
 
 std::string calmReasonOf(const raft::Cluster& cluster, const Words& words) {

@@ -13,6 +13,9 @@ std::string headlineOf(const ExplainedEvent& explained, const Words& words);
 /// What an event means for an election; empty if nothing. `before` is the cluster before the event.
 std::string electionReasonOf(const ExplainedEvent& explained, const raft::Cluster& before, const Words& words);
 
+/// When a candidate will have won, and which votes it has counted.
+std::string countOfVotes(const raft::Cluster& cluster, raft::ServerId candidate, const Words& words);
+
 /// Why a cluster holds no election; empty if it has no leader or no running timers.
 std::string calmReasonOf(const raft::Cluster& cluster, const Words& words);
 
