@@ -150,7 +150,10 @@ private:
 
     /// One sentence about what is missing, or else the compiler's output.
     [[nodiscard]] Problems explained(const QString& errors) const {
-        const QString wanted = captured(R"(^go\s+(\S+))", overlay_.textOf(QStringLiteral("go.mod")));
+        QString wanted = captured(R"(^go\s+(\S+))", overlay_.textOf(QStringLiteral("go.mod")));
+        // go.mod can lie above the folder that was named.
+        if (wanted.isEmpty())
+            wanted = captured(R"((?:go version '|requires Go |go >= |download go)(\d[\d.]*))", errors);
         static const QRegularExpression kTooOld(QStringLiteral(
             "module requires Go|invalid go version|requires go >=|unknown directive: toolchain|toolchain not available|"
             "download go1|is not in (GOROOT|std) .*/(slices|maps|cmp|log/slog|math/rand/v2)\\)"));
@@ -161,7 +164,7 @@ private:
         if (errors.contains(QStringLiteral("flag provided but not defined: -overlay")))
             return {tr("Raftarium needs Go 1.16 or later to build a lab, and your “go” is older.")};
         // An old Go version adds its note to every error, even to a typo.
-        if (errors.contains(kTooOld) && !errors.contains(kCompilers))
+        if (!wanted.isEmpty() && errors.contains(kTooOld) && !errors.contains(kCompilers))
             return QStringList(tr("This lab needs Go %1 or later, and your “go” is older.").arg(wanted)) + lines;
         QString module = captured(R"((?:module provides package|module providing package) ([^\s;:]+))", errors);
         if (module.isEmpty())

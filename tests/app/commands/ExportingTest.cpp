@@ -561,6 +561,7 @@ TEST_F(ExportingTest, TheNextExportOffersWhatTheLastOneChose) {
     };
     EXPECT_EQ(dialog->findChild<ExportPurposes*>()->purpose(), ExportPurpose::paper);
     EXPECT_EQ(chosen("format"), "SVG");
+    EXPECT_EQ(chosen("each"), "This moment");
     EXPECT_EQ(chosen("size"), "Page, 170 mm");
     EXPECT_EQ(chosen("looks"), "Grey, for paper");
 }

@@ -367,6 +367,9 @@ void ExportChoices::choose(const QVariantMap& before) {
     // A picture whose format was not stored was a PNG.
     hasPictureFormat_ = kind_ == Kind::picture || before.contains(picture_->objectName());
     picture_->setCurrentIndex(0);
+    // Usual values are not stored either, so they must replace what was proposed for a paper.
+    each_->setCurrentIndex(0);
+    legend_->setChecked(false);
     // Restoring these two changes other fields.
     choose(video_);
     choose(picture_);
