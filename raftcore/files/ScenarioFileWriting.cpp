@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/FieldWriter.h"
 #include "raftcore/files/ScenarioFileParts.h"
+#include "raftcore/files/StepFields.h"
 #include "raftcore/history/scenario/Recording.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "raftcore/values/Letters.h"
