@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/lecture/LecturePlayer.h"
 
+#include "raftcore/lesson/LectureEdits.h"
 #include "raftcore/simulation/actions/SettingActions.h"
 #include "widgets/page/RunView.h"
 #include "widgets/scene/frame/Pointing.h"
@@ -61,6 +62,7 @@ void LecturePlayer::release() {
     document_.markDiscarded();
     session_.setKeepsMain(lessons_.guide() != nullptr);
     screens_ = {};
+    view_.setSteps({});
     if (!lessons_.guide()) {
         view_.setLesson({});
         view_.setCaptionsUntil({});
@@ -237,6 +239,16 @@ const raft::Screen* LecturePlayer::screen() const {
     return !screens_.all.empty() && isAt(screens_.all[at_]) ? &screens_.all[at_] : nullptr;
 }
 
+static std::vector<raft::Bookmark> stepsAsBookmarks(const raft::Screens& screens) {
+    std::vector<raft::Bookmark> steps;
+    for (const raft::Screen& each : screens.all) {
+        const bool beginsStep = each.hasStep() && each.kind != raft::Screen::Kind::answer && each.question == 0;
+        if (std::string caption = beginsStep ? raft::captionOf(screens.stepOf(each)) : ""; !caption.empty())
+            steps.push_back({each.moment.branch, each.moment.events, std::move(caption)});
+    }
+    return steps;
+}
+
 void LecturePlayer::followMoment() {
     if (screens_.all.empty() || isMoving_)
         return;
@@ -262,6 +274,7 @@ void LecturePlayer::followMoment() {
     view_.setLesson(isWhatIf() ? scene::LessonView{.showsValues = look.showsValues} : look);
     const bool hidesCaptions = isWhatIf() || shown()->hasSteps();
     view_.setCaptionsUntil(hidesCaptions ? std::optional<raft::EventIndex>(0) : std::nullopt);
+    view_.setSteps(isPresenting_ ? std::vector<raft::Bookmark>() : stepsAsBookmarks(screens_));
     emit screenChanged();
 }
 

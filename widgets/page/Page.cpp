@@ -491,11 +491,10 @@ std::optional<Id> Page::press(const Sheet::Hit& hit, Point place) {
         if (hit.id.number < all.size())
             seek(all[static_cast<std::size_t>(hit.id.number)]->events);
     } else if (hit.part == Part::strip) {
-        if (const raft::Bookmark* bookmark = maker_.strip().bookmarkAt(hit.id)) {
-            const raft::EventIndex events = bookmark->events;
+        if (const std::optional<raft::Moment> bookmark = maker_.strip().momentOf(hit.id)) {
             if (bookmark->branch != timeline_.branch())
                 switchTo(bookmark->branch);
-            seek(events);
+            seek(bookmark->events);
             return std::nullopt;
         }
         const Point inside = place - corner(Part::strip);

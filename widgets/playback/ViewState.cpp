@@ -52,6 +52,8 @@ void ViewState::setCaptionsUntil(const std::optional<raft::EventIndex>& events) 
     set(captionsUntil_, events, &ViewState::optionsChanged);
 }
 
+void ViewState::setSteps(const std::vector<raft::Bookmark>& steps) { set(steps_, steps, &ViewState::optionsChanged); }
+
 void ViewState::setTextScale(double scale) {
     wantedScale_ = std::clamp(scale, kSmallestScale, kLargestScale);
     set(options_.textScale, std::min(wantedScale_, textLimit_), &ViewState::optionsChanged);

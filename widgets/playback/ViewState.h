@@ -37,6 +37,8 @@ public:
     [[nodiscard]] bool shows(const raft::Bookmark& bookmark) const {
         return !captionsUntil_ || bookmark.branch != raft::kMainBranch || bookmark.events <= *captionsUntil_;
     }
+    /// The steps of a lecture's example. If there are any, they stand in for the first branch's bookmarks.
+    [[nodiscard]] const std::vector<raft::Bookmark>& steps() const { return steps_; }
     /// The time span that the strip and the charts show; none while they show the whole run.
     [[nodiscard]] const std::optional<scene::Stretch>& zoom() const { return zoom_; }
     /// The time span that the space-time diagram and the client history show; none while neither is visible.
@@ -80,6 +82,7 @@ public slots:
     void setLesson(const scene::LessonView& lesson);
     /// Hides the first branch's captions after this many events: in a lesson, they could give away the answer.
     void setCaptionsUntil(const std::optional<raft::EventIndex>& events);
+    void setSteps(const std::vector<raft::Bookmark>& steps);
     /// Copies the lines of another view.
     void setPartingLines(const std::vector<std::vector<scene::Point>>& lines);
 
@@ -107,6 +110,7 @@ private:
     scene::ViewOptions options_;
     scene::Theme theme_;
     std::optional<raft::EventIndex> captionsUntil_;
+    std::vector<raft::Bookmark> steps_;
     std::optional<scene::Stretch> zoom_;
     std::optional<scene::Stretch> closeUp_;
 };

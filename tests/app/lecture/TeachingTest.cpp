@@ -8,6 +8,7 @@
 #include "widgets/export/ExportSettings.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/Languages.h"
+#include "widgets/views/time/TimelineView.h"
 
 // Preparing a lecture in its panel, and giving it with Page Down.
 
@@ -423,6 +424,29 @@ TEST_F(Teaching, AQuestionIsAddedAndCorrectedInThePanel) {
     ASSERT_TRUE(exportTo(lecture().lecture(), {}, folder.filePath("a.html"), [](double) { return true; }));
     const std::string page = raft::loadFile(folder.filePath("a.html").toStdString()).value();
     EXPECT_TRUE(page.find("Who wins?") != std::string::npos && page.find("xyzzy") == std::string::npos);
+}
+
+TEST_F(Teaching, StepsStayOnTheTimelineAfterAQuestion) {
+    addFigure8();
+    talk().goTo(3);
+    press("addLectureQuestion");
+    ask(0, "Its last term is later.");
+    talk().goTo(2);
+    typeInto("stepCaption", "S5 takes over");
+    waitForRefresh();
+    EXPECT_TRUE(window().sentence().text().startsWith("S5 takes over"));
+    const raft::EventIndex events = session().events();
+    talk().goTo(0);
+
+    auto* strip = window().findChild<TimelineView*>();
+    strip->grab();
+    const std::vector<scene::HitShape> marks = strip->picture().hits;
+    const auto flag = std::ranges::find_if(
+        marks, [strip](const scene::HitShape& each) { return strip->describe(each.id).contains("S5 takes over"); });
+    ASSERT_NE(flag, marks.end());
+    QTest::mouseClick(strip, Qt::LeftButton, {}, toQRect(std::get<scene::Rect>(flag->shape)).center().toPoint());
+
+    EXPECT_EQ(session().events(), events);
 }
 
 TEST_F(Teaching, AnExampleWithAQuestionCanBeContinued) {

@@ -18,7 +18,8 @@ std::vector<ViolationMark> violationMarks(const raft::Timeline& timeline, raft::
     return marks;
 }
 
-TimelineFrame TimelineReader::frame(bool hidesFuture, raft::EventIndex captionsUntil) {
+TimelineFrame TimelineReader::frame(bool hidesFuture, raft::EventIndex captionsUntil,
+                                    const std::vector<raft::Bookmark>& steps) {
     TimelineFrame frame;
     if (std::exchange(run_, timeline_.version().run) != run_)
         tracks_.clear();
@@ -48,21 +49,25 @@ TimelineFrame TimelineReader::frame(bool hidesFuture, raft::EventIndex captionsU
         frame.spacing = Spacing({log, &log->times});
     frame.present = timeline_.present().now();
     frame.hideFuture = hidesFuture;
-    addBookmarks(frame, captionsUntil);
+    bookmarks_.clear();
+    for (const raft::Bookmark& step : steps)
+        addBookmark(frame, step);
+    for (const raft::Bookmark& bookmark : timeline_.tree().bookmarks()) {
+        if (bookmark.branch != raft::kMainBranch || (steps.empty() && bookmark.events <= captionsUntil))
+            addBookmark(frame, bookmark);
+    }
     return frame;
 }
 
-const raft::Bookmark* TimelineReader::bookmarkAt(const Id& mark) const {
-    if (mark.subject != Subject::bookmark || mark.server >= order_.size())
-        return nullptr;
-    const raft::BranchId branch = order_[mark.server];
+std::optional<raft::Moment> TimelineReader::momentOf(const Id& mark) const {
+    if (mark.subject != Subject::bookmark || mark.server >= order_.size() || !timeline_.tree().has(order_[mark.server]))
+        return std::nullopt;
     std::uint64_t number = 0;
-    for (const raft::Bookmark& bookmark : timeline_.tree().bookmarks()) {
-        if (bookmark.branch == branch && bookmark.events <= timeline_.history(branch).known() &&
-            number++ == mark.number)
-            return &bookmark;
+    for (const raft::Moment& each : bookmarks_) {
+        if (each.branch == order_[mark.server] && number++ == mark.number)
+            return each;
     }
-    return nullptr;
+    return std::nullopt;
 }
 
 /// The track of a branch. A new track starts from the cluster's state where the branch begins.
@@ -175,20 +180,17 @@ void TimelineReader::noteLoss(Track& track, raft::Time time) {
     losses = std::move(fewer);
 }
 
-void TimelineReader::addBookmarks(TimelineFrame& frame, raft::EventIndex mainUntil) const {
-    for (const raft::Bookmark& bookmark : timeline_.tree().bookmarks()) {
-        const auto place = std::find(order_.begin(), order_.end(), bookmark.branch);
-        // On a branch that the current one forked from, everything after the fork counts as future, whatever its time.
-        const bool isReached = bookmark.events <= timeline_.present().eventCount() &&
-                               timeline_.tree().includes(bookmark.branch, bookmark.events);
-        const bool isHidden =
-            (frame.hideFuture && !isReached) || (bookmark.branch == raft::kMainBranch && bookmark.events > mainUntil);
-        if (place == order_.end() || isHidden || bookmark.events > timeline_.history(bookmark.branch).known())
-            continue;
-        frame.branches[static_cast<std::size_t>(place - order_.begin())].bookmarks.push_back(
-            {timeline_.history(bookmark.branch).timeAfter(bookmark.events), bookmark.caption,
-             bookmark.breach.has_value()});
-    }
+void TimelineReader::addBookmark(TimelineFrame& frame, const raft::Bookmark& bookmark) {
+    const auto place = std::find(order_.begin(), order_.end(), bookmark.branch);
+    // On a branch that the current one forked from, everything after the fork counts as future, whatever its time.
+    const bool isReached = bookmark.events <= timeline_.present().eventCount() &&
+                           timeline_.tree().includes(bookmark.branch, bookmark.events);
+    const bool isHidden = frame.hideFuture && !isReached;
+    if (place == order_.end() || isHidden || bookmark.events > timeline_.history(bookmark.branch).known())
+        return;
+    bookmarks_.push_back({bookmark.branch, bookmark.events, 0});
+    frame.branches[static_cast<std::size_t>(place - order_.begin())].bookmarks.push_back(
+        {timeline_.history(bookmark.branch).timeAfter(bookmark.events), bookmark.caption, bookmark.breach.has_value()});
 }
 
 } // namespace scene

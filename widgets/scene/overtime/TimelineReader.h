@@ -22,13 +22,15 @@ public:
     explicit TimelineReader(const raft::Timeline& timeline) : timeline_(timeline) {}
 
     /// The run as known now or, with `hidesFuture`, only what led to the present moment. Leaves out captions of the
-    /// main branch after its first `captionsUntil` events. The caller sets the visible stretch.
-    [[nodiscard]] TimelineFrame frame(bool hidesFuture, raft::EventIndex captionsUntil = raft::kNoEvent);
+    /// main branch after its first `captionsUntil` events. `steps`, if there are any, replace those captions. The
+    /// caller sets the visible stretch.
+    [[nodiscard]] TimelineFrame frame(bool hidesFuture, raft::EventIndex captionsUntil = raft::kNoEvent,
+                                      const std::vector<raft::Bookmark>& steps = {});
     /// The branch at this position in the last frame.
     [[nodiscard]] raft::BranchId branchAt(std::size_t place) const { return order_[place]; }
 
-    /// The bookmark for a mark of the last frame; null if the mark is not a bookmark.
-    [[nodiscard]] const raft::Bookmark* bookmarkAt(const Id& mark) const;
+    /// Where a bookmark of the last frame stands; none if the mark is not a bookmark.
+    [[nodiscard]] std::optional<raft::Moment> momentOf(const Id& mark) const;
 
     /// The most marks for lost messages per branch. Beyond that, neighbours are merged, because they would fall on the
     /// same pixel.
@@ -58,13 +60,15 @@ private:
     static void note(Track& track, const raft::Cluster& after, raft::Time time);
     static void noteLeaders(Track& track, const raft::Cluster& after, raft::Time time);
     static void noteLoss(Track& track, raft::Time time);
-    void addBookmarks(TimelineFrame& frame, raft::EventIndex mainUntil) const;
+    void addBookmark(TimelineFrame& frame, const raft::Bookmark& bookmark);
 
     const raft::Timeline& timeline_;
     /// The run that was read.
     raft::RunId run_;
     std::map<raft::BranchId, Track> tracks_;
     std::vector<raft::BranchId> order_;
+    /// Those of the last frame.
+    std::vector<raft::Moment> bookmarks_;
 };
 
 } // namespace scene

@@ -89,7 +89,8 @@ bool TimelineView::hasMoved() const {
 }
 
 scene::TimelineFrame TimelineView::frame() {
-    scene::TimelineFrame frame = reader_.frame(session_.hidesFuture(), view_.captionsUntil().value_or(raft::kNoEvent));
+    scene::TimelineFrame frame =
+        reader_.frame(session_.hidesFuture(), view_.captionsUntil().value_or(raft::kNoEvent), view_.steps());
     const scene::Stretch stretch = scrubbed_ ? *scrubbed_ : view_.zoom().value_or(scene::wholeRun(frame));
     frame.from = stretch.from;
     frame.to = stretch.to;
@@ -136,13 +137,12 @@ void TimelineView::mousePressEvent(QMouseEvent* event) {
 /// Goes to the event of the bookmark at this place. Its time alone would not do, because several events can share it.
 bool TimelineView::goToBookmark(QPointF place) {
     const auto hit = picture_.hitTest(place.x(), place.y());
-    const raft::Bookmark* bookmark = hit ? reader_.bookmarkAt(*hit) : nullptr;
+    const std::optional<raft::Moment> bookmark = hit ? reader_.momentOf(*hit) : std::nullopt;
     if (!bookmark)
         return false;
-    const raft::EventIndex events = bookmark->events;
     if (bookmark->branch != session_.timeline().branch())
         session_.switchTo(bookmark->branch);
-    return session_.seek(events);
+    return session_.seek(bookmark->events);
 }
 
 void TimelineView::mouseMoveEvent(QMouseEvent* event) {
