@@ -76,14 +76,16 @@ void setLines(TextSlide& slide, std::string_view lines) {
     for (const std::string_view line : typed) {
         const auto same = std::find_if(before.begin(), before.end(),
                                        [line](const std::string& each) { return plainPoint(each) == line; });
+        if (same != before.end()) {
+            slide.paragraphs.push_back(*same);
+            continue;
+        }
         const std::size_t marker = markerLength(line);
         const auto old = typed.size() == before.size() ? slide.paragraphs.size() : likelyOriginal(before, line);
         const std::string words =
             withMarkupOf(old ? before[*old].substr(markerLength(before[*old])) : "", line.substr(marker));
         const bool wasProse = typed.size() == before.size() && markerLength(before[slide.paragraphs.size()]) == 0;
-        if (same != before.end())
-            slide.paragraphs.push_back(*same);
-        else if (marker > 0 && isDigit(line.front()))
+        if (marker > 0 && isDigit(line.front()))
             slide.paragraphs.push_back(number(leadingNumber(line)) + ". " + words);
         else
             slide.paragraphs.push_back(wasProse && marker == 0 ? words : "- " + words);

@@ -29,7 +29,7 @@ std::size_t firstTokenLength(std::string_view text) {
     if (isGap(text))
         return std::min(text.find_first_not_of(kBetweenWords), text.size());
     const auto isInWord = [](char sign) { return isAsciiLetter(sign) || isDigit(sign); };
-    const auto goesOn = [&](char sign) { return isInWord(text.front()) ? isInWord(sign) : (sign & 0xc0) == 0x80; };
+    const auto goesOn = [&](char sign) { return isInWord(text.front()) ? isInWord(sign) : !beginsCharacter(sign); };
     return static_cast<std::size_t>(std::find_if_not(text.begin() + 1, text.end(), goesOn) - text.begin());
 }
 

@@ -342,14 +342,20 @@ private:
                                    writtenParagraph(paragraph))
                      : writtenParagraph(paragraph);
         };
+        // A paragraph needs a blank line on each side.
+        const auto gapTo = [&file](std::size_t line) {
+            return line == 0 || line > file.count() || trimmed(file.line(line)).empty() ? "" : "\n";
+        };
         if (before.size() == after.size()) {
             for (std::size_t i = 0; i < before.size(); ++i) {
                 const bool staysPoint = markerLength(before[i]) > 0 && before[i][0] == after[i][0];
                 const std::string_view line = file.line(section.paragraphs[i].first);
                 const std::string indent(line.substr(0, line.find_first_not_of(" \t")));
+                const LineRange place = section.paragraphs[i];
                 if (before[i] != after[i])
-                    lines_.replace(section.paragraphs[i], staysPoint ? indent + write(after[i]) + "\n"
-                                                                     : "\n" + writtenParagraphs({after[i]}, write));
+                    lines_.replace(place, staysPoint ? indent + write(after[i]) + "\n"
+                                                     : gapTo(place.first - 1) + write(after[i]) + "\n" +
+                                                           gapTo(place.last + 1));
             }
             return;
         }

@@ -70,6 +70,14 @@ TEST(LectureFiles, AChangeTouchesOnlyItsOwnBytes) {
     EXPECT_EQ(writeLecture(lecture).value(), withChange(wanted, "section 6", "section 7"));
 }
 
+TEST(LectureFiles, AnEditedParagraphGetsNoMoreBlankLines) {
+    const std::string text =
+        "# Week 3\n\n## Homework\n\nDue on Friday.\n\n## Run\n\nScenario **`figure-8`** (seed 7)\n";
+    Lecture lecture = lectureIn(text);
+    setLines(lecture.examples.at(0).slide.value(), "Due on Monday.");
+    EXPECT_EQ(writeLecture(lecture).value(), withChange(text, "Friday", "Monday"));
+}
+
 TEST(LectureFiles, AnEditedLineKeepsItsLinksAndEmphasis) {
     const std::string text = "# Week 3\n\n## Homework\n\n"
                              "* By **Friday**, read [the paper](https://example.org/a.pdf).\n"
