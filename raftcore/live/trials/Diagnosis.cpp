@@ -153,6 +153,10 @@ private:
         return cursor.cluster();
     }
 
+    [[nodiscard]] bool knowsLogs(const Cluster& cluster) const {
+        return (partsIn(cluster.configuration(), live_.traits()) & part::kLog) != 0;
+    }
+
     /// The last step before an event that fits, of one server or, with 0, of any; null if there is none.
     [[nodiscard]] const TracedStep* lastStep(ServerId server, EventIndex end,
                                              const std::function<bool(const TracedStep&)>& fits) const {
@@ -356,6 +360,8 @@ private:
         const TracedStep* last = lastChange(step.server, kNoEvent, "matchIndex");
         const OwnVariable* variable = last ? last->changeOf("matchIndex")->after : nullptr;
         const Cluster after = clusterBefore(step.event + 1);
+        if (!knowsLogs(after))
+            return false;
         const Log& own = after.server(step.server).persistent.log;
         for (const ServerId id : after.servers()) {
             const auto item = [&](const OwnVariable* each) { return itemOfServer(each, id, live_.traits().first); };
@@ -517,7 +523,7 @@ private:
         Index last = 0;
         for (const auto& [host, name] : rows)
             last = std::max(last, host->server.state().persistent.log.lastIndex());
-        if (last == 0 || (partsIn(before.configuration(), live_.traits()) & part::kLog) == 0)
+        if (last == 0 || !knowsLogs(before))
             return;
         // Of long logs, the part around the end of what the server knows to be committed.
         const Index commit = before.server(failure_.suspect != 0 ? failure_.suspect : step.server).commitIndex;
