@@ -100,7 +100,8 @@ static void printInWords(const TestResults& all, const TestArguments& arguments)
     for (const auto& [reason, names] : all.byReason(TrialOutcome::gaveUp))
         printLine("Gave up on " + raft::number(names.size()) + ": " + reason + " (" + someOf(names) + ")");
     for (const auto& [reason, names] : all.byReason(TrialOutcome::notApplicable))
-        printLine("Does not apply, " + raft::number(names.size()) + " times: " + reason);
+        printLine("Does not apply, " + (names.size() == 1 ? "once" : raft::number(names.size()) + " times") + ": " +
+                  reason);
     for (const std::string& each : all.unchecked)
         printLine("Not checked: " + each);
     for (const raft::LabPart part : all.parts)

@@ -1,20 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/protocol/Rule.h"
 #include "raftcore/simulation/Event.h"
 
 #include <utility>
 
-// The rules by which both logs (raftcore/trace) and live servers (raftcore/live) are judged. Those two only decide
-// which facts they can trust, and where to point.
+// The comparisons that the checks of logs (raftcore/trace) and of live servers (raftcore/live) share. Their other
+// checks differ, since a log gives less evidence than a live server.
 
 namespace raft {
 
 constexpr bool isMajority(std::size_t some, std::size_t all) { return 2 * some > all; }
-
-/// The rule that a server breaks when its term falls.
-constexpr Rule ruleOfFallingTerm(bool hasRestarted) { return hasRestarted ? Rule::statePersistent : Rule::allServers2; }
 
 /// RequestVote 2: both votes are of one term. A vote may be repeated, since its reply can be lost. 0 is no vote.
 constexpr bool isSecondVote(ServerId earlier, ServerId candidate) { return earlier != 0 && earlier != candidate; }

@@ -31,7 +31,7 @@ std::optional<RuleViolation> StepJudge::judge() && {
     if (step_.isStart)
         checkStart();
     else if (after_.currentTerm && *after_.currentTerm < term())
-        report(ruleOfFallingTerm(false), QT_TRANSLATE_NOOP("text", "%1 goes back from term %2 to term %3."),
+        report(Rule::allServers2, QT_TRANSLATE_NOOP("text", "%1 goes back from term %2 to term %3."),
                {number(term()), number(*after_.currentTerm)});
     countVote();
     checkSnapshots();
@@ -67,7 +67,7 @@ void StepJudge::reportOldLeader(const Message& request) {
 void StepJudge::checkStart() {
     const Promises& promised = promises_;
     if (after_.currentTerm && !step_.output.isTermInferred && *after_.currentTerm < promised.term)
-        report(ruleOfFallingTerm(true),
+        report(Rule::statePersistent,
                QT_TRANSLATE_NOOP("text", "%1 comes back in term %2, after it has sent messages in term %3."),
                {number(*after_.currentTerm), number(promised.term)});
     const bool hadVote = promised.vote != 0 && before_.persistent.votedFor == promised.vote;

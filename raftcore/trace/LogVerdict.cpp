@@ -287,7 +287,7 @@ private:
             if (!isStartLine_ && isSameMoment(server.termStep))
                 return false;
             const bool hasRestarted = isBack || (server.backStep && *server.backStep > server.termStep);
-            wrong(ruleOfFallingTerm(hasRestarted),
+            wrong(hasRestarted ? Rule::statePersistent : Rule::allServers2,
                   {hasRestarted ? QT_TRANSLATE_NOOP("text", "%1 comes back in term %2: it was in term %3 at line %4.")
                                 : QT_TRANSLATE_NOOP("text", "%1 goes back to term %2: it was in term %3 at line %4."),
                    {names_[id_], number(term), number(*server.term), lineOf(server.termStep)}},

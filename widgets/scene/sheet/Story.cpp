@@ -241,7 +241,7 @@ private:
         if (captions_.empty() || (!news_.empty() && !isCaptionedSoon(news_.begin()))) {
             timeline_.seek(begin_);
             if (const std::string leaders = leadersOf(timeline_.present(), words_); !leaders.empty())
-                beats_.push_back({begin_, {leaders, explains_ ? calmReasonOf(timeline_.present(), words_) : ""}});
+                beats_.push_back({begin_, {leaders, explains_ ? whyNoElection(timeline_.present(), words_) : ""}});
         }
         for (const raft::Bookmark* each : captions_) {
             if (each->events >= begin_)

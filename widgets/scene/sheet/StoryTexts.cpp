@@ -64,7 +64,7 @@ std::string countOfVotes(const raft::Cluster& cluster, raft::ServerId candidate,
                                                    {enumeration(counted, words)}}));
 }
 
-std::string calmReasonOf(const raft::Cluster& cluster, const Words& words) {
+std::string whyNoElection(const raft::Cluster& cluster, const Words& words) {
     if (cluster.leader() == 0 || !hasRunningTimers(cluster))
         return {};
     return words.say(QT_TRANSLATE_NOOP("text", "Its heartbeats restart the others' election timers, the grey arcs."));

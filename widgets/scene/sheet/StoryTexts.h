@@ -2,7 +2,7 @@
 #pragma once
 
 #include "widgets/scene/frame/EventBook.h"
-#include "widgets/scene/sheet/SheetMaker.h"
+#include "widgets/scene/picture/Words.h"
 
 /// What a story says where its author has written no caption.
 namespace scene {
@@ -17,6 +17,6 @@ std::string electionReasonOf(const ExplainedEvent& explained, const raft::Cluste
 std::string countOfVotes(const raft::Cluster& cluster, raft::ServerId candidate, const Words& words);
 
 /// Why a cluster holds no election; empty if it has no leader or no running timers.
-std::string calmReasonOf(const raft::Cluster& cluster, const Words& words);
+std::string whyNoElection(const raft::Cluster& cluster, const Words& words);
 
 } // namespace scene
