@@ -20,7 +20,6 @@ namespace exercises = raft::exercises;
 
 namespace {
 
-constexpr const char* kNameLine = QT_TRANSLATE_NOOP("text", "Name:");
 /// Below "Reason:". They must not depend on the length of the key, which would give the answer away.
 constexpr int kFewestLines = 4;
 constexpr int kMostLines = 10;
@@ -70,6 +69,13 @@ QStringList blanksOf(const exercises::Exercise& exercise) {
         labels += exercise.asksForLog() ? QStringList{afterwards("commitIndex")}
                                         : QStringList{afterwards("currentTerm"), afterwards("votedFor")};
     return labels << sayText(QT_TRANSLATE_NOOP("text", "Reason:"));
+}
+
+/// The labels of the lines on which students say who they are.
+QStringList headLinesOf(SheetSide side) {
+    if (side == SheetSide::key)
+        return {};
+    return {sayText(QT_TRANSLATE_NOOP("text", "Name:")), sayText(QT_TRANSLATE_NOOP("text", "Student number:"))};
 }
 
 QString pointsFor(const exercises::Worksheet& sheet, std::size_t count) {
@@ -295,8 +301,7 @@ QByteArray worksheetMarkdown(const exercises::Worksheet& sheet, SheetSide side) 
         parts += QStringLiteral("# ") +
                  titleOfSide(sheet, variant, side)
                      .replace(QRegularExpression(QStringLiteral(R"(([\\`*_\[\]<>#&~$]))")), QStringLiteral(R"(\\1)"));
-        if (side == SheetSide::questions)
-            parts += sayText(kNameLine);
+        parts += headLinesOf(side);
         parts += prefaceOf(sheet, variant, side);
         for (std::size_t i = 0; i < sheet.variants[variant].size(); ++i)
             parts << QStringLiteral("## ") + headingOfExercise(sheet, variant, i, side)
@@ -312,8 +317,9 @@ QByteArray worksheetPdf(const exercises::Worksheet& sheet, SheetSide side) {
         SheetPrinter printer(writer, paper);
         for (std::size_t variant = 0; variant < sheet.variants.size(); ++variant) {
             const QString title = titleOfSide(sheet, variant, side);
-            QString head = QStringLiteral("<h2>%1</h2>").arg(title.toHtmlEscaped()) +
-                           (isKey ? QString() : blankLineHtml(sayText(kNameLine)));
+            QString head = QStringLiteral("<h2>%1</h2>").arg(title.toHtmlEscaped());
+            for (const QString& label : headLinesOf(side))
+                head += blankLineHtml(label);
             for (const QString& paragraph : prefaceOf(sheet, variant, side))
                 head += QStringLiteral("<p><small>%1</small></p>").arg(paragraph.toHtmlEscaped());
             std::vector<SheetPrinter::Block> blocks;
