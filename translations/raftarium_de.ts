@@ -2382,7 +2382,7 @@ Szenario: %3
     </message>
     <message>
         <source>Not every rule is about safety. Here each request restarts the election timer, even a refused one. S1 is down. S3 lacks an entry, and its fast clock makes it ask often.</source>
-        <translation>Nicht jede Regel schützt ein Versprechen. Hier startet jede Anfrage den Wahl-Timer neu, auch eine abgelehnte. S1 ist aus. S3 fehlt ein Eintrag, und weil seine Uhr schnell geht, fragt er oft.</translation>
+        <translation>Nicht jede Regel schützt ein Versprechen. Hier startet jede Anfrage den Wahltimer neu, auch eine abgelehnte. S1 ist aus. S3 fehlt ein Eintrag, und weil seine Uhr schnell geht, fragt er oft.</translation>
     </message>
     <message>
         <source>Who leads after three seconds?</source>
@@ -3210,7 +3210,7 @@ Szenario: %3
     </message>
     <message>
         <source>Here a candidate counts votes of older terms, too. **Goal:** make two servers lead the same term: `{&quot;goal&quot;:&quot;broken==\&quot;election-safety\&quot;&quot;}` Every answer carries a term, so that a candidate can ignore the votes that arrive after their term has ended.</source>
-        <translation>Hier zählt ein Kandidat auch Stimmen aus älteren Terms. **Ziel:** Lass zwei Server denselben Term führen: `{&quot;goal&quot;:&quot;broken==\&quot;election-safety\&quot;&quot;}` Jede Antwort enthält einen Term, damit ein Kandidat Stimmen ignorieren kann, die erst nach dem Ende ihres Terms ankommen.</translation>
+        <translation>Hier zählt ein Kandidat auch Stimmen aus älteren Termen. **Ziel:** Lass zwei Server denselben Term führen: `{&quot;goal&quot;:&quot;broken==\&quot;election-safety\&quot;&quot;}` Jede Antwort enthält einen Term, damit ein Kandidat Stimmen ignorieren kann, die erst nach dem Ende ihres Terms ankommen.</translation>
     </message>
     <message>
         <source>First recreate (a) and (b) of Figure 8, as in lesson 7. S1 then returns and copies its old entry to S3.</source>
@@ -4414,7 +4414,7 @@ Szenario: %3
     </message>
     <message>
         <source>Two crowns, but in different terms. “Yes” tempts because S1 accepts the command and copies it.</source>
-        <translation>Zwei Kronen, aber in verschiedenen Terms. „Ja“ verlockt, weil S1 den Befehl annimmt und kopiert.</translation>
+        <translation>Zwei Kronen, aber in verschiedenen Termen. „Ja“ verlockt, weil S1 den Befehl annimmt und kopiert.</translation>
     </message>
     <message>
         <source>Will that client get an answer?</source>
@@ -4598,7 +4598,7 @@ Szenario: %3
     </message>
     <message>
         <source>Five servers again. S1 has won term 1 with the votes of S2 and S3. Suppose that servers keep their vote only in memory.</source>
-        <translation>Wieder fünf Server. S1 hat Term 1 mit den Stimmen von S2 und S3 gewonnen. Nimm an, Server halten ihre Stimme nur im Speicher.</translation>
+        <translation>Wieder fünf Server. S1 hat Term 1 mit den Stimmen von S2 und S3 gewonnen. Nimm an, Server halten ihre Stimme nur im Arbeitsspeicher.</translation>
     </message>
     <message>
         <source>S4 and S5 have heard nothing, so their next election is also for term 1.</source>
@@ -4854,7 +4854,7 @@ Szenario: %3
     </message>
     <message>
         <source>After the last surprise, many expect four again. Have them compare the last terms.</source>
-        <translation>Nach der letzten Überraschung erwarten viele wieder vier. Lass die letzten Terms vergleichen.</translation>
+        <translation>Nach der letzten Überraschung erwarten viele wieder vier. Lass die letzten Terme vergleichen.</translation>
     </message>
     <message>
         <source>- A term has at most one leader, and a higher term deposes it.</source>
@@ -5257,7 +5257,7 @@ Szenario: %3
     </message>
     <message>
         <source>Requests of old terms are refused</source>
-        <translation>Anfragen aus alten Terms werden abgelehnt</translation>
+        <translation>Anfragen aus alten Termen werden abgelehnt</translation>
     </message>
     <message>
         <source>Unanswered calls are repeated</source>
@@ -5273,7 +5273,7 @@ Szenario: %3
     </message>
     <message>
         <source>What are terms for, and how long does one last?</source>
-        <translation>Wozu gibt es Terms, und wie lange dauert einer?</translation>
+        <translation>Wozu gibt es Terme, und wie lange dauert einer?</translation>
     </message>
     <message>
         <source>They expose old leaders and late messages. A term lasts until somebody starts the next election, however long that takes.</source>
@@ -5353,7 +5353,7 @@ Szenario: %3
     </message>
     <message>
         <source>Yes, in different terms. Only the one with a majority can commit new entries, so there is no split brain.</source>
-        <translation>Ja, in verschiedenen Terms. Nur der mit einer Mehrheit kann neue Einträge committen, also gibt es kein Split Brain.</translation>
+        <translation>Ja, in verschiedenen Termen. Nur der mit einer Mehrheit kann neue Einträge committen, also gibt es kein Split Brain.</translation>
     </message>
     <message>
         <source>What are random timeouts for?</source>
@@ -6135,6 +6135,86 @@ Szenario: %3
         <source>A server cannot know in time whether a configuration is committed, so it uses the latest one in its log.</source>
         <translation>Ein Server erfährt nicht rechtzeitig, ob eine Konfiguration committet ist. Also nutzt er die neueste in seinem Log.</translation>
     </message>
+    <message>
+        <source>A leader needs a majority, and each server votes once per term. Here S2 breaks that rule, and term 1 gets two leaders.</source>
+        <translation>Ein Leader braucht eine Mehrheit, und jeder Server stimmt pro Term einmal. Hier bricht S2 diese Regel, und Term 1 bekommt zwei Leader.</translation>
+    </message>
+    <message>
+        <source>A leader never deletes or overwrites entries in its own log. Here S1 breaks that rule, and deletes x=1.</source>
+        <translation>Ein Leader löscht oder überschreibt nie Einträge in seinem eigenen Log. Hier bricht S1 diese Regel und löscht x=1.</translation>
+    </message>
+    <message>
+        <source>A follower takes an entry only if the one before it has the leader&apos;s index and term. Here S3 does not check the term, and the logs differ.</source>
+        <translation>Ein Follower nimmt einen Eintrag nur an, wenn der davor in Index und Term zum Leader passt. Hier prüft S3 den Term nicht, und die Logs weichen ab.</translation>
+    </message>
+    <message>
+        <source>A candidate that lacks a committed entry gets no majority. Here the voters do not compare logs, so S3 wins without the entry.</source>
+        <translation>Ein Kandidat, dem ein committeter Eintrag fehlt, bekommt keine Mehrheit. Hier vergleichen die Wähler keine Logs, also gewinnt S3 ohne den Eintrag.</translation>
+    </message>
+    <message>
+        <source>Servers execute only committed entries. Here S1 executes x=1 too early, and the others commit x=2 at that index.</source>
+        <translation>Server führen nur committete Einträge aus. Hier führt S1 x=1 zu früh aus, und die anderen committen an diesem Index x=2.</translation>
+    </message>
+    <message>
+        <source>A server that was away adopts the term that it hears next. S1 goes from term 1 straight to term 4.</source>
+        <translation>Ein Server, der weg war, übernimmt den Term, den er als Nächstes hört. S1 springt von Term 1 direkt zu Term 4.</translation>
+    </message>
+    <message>
+        <source>An AppendEntries of the same term shows that another server has won. The candidate becomes its follower.</source>
+        <translation>Ein AppendEntries desselben Terms zeigt, dass ein anderer Server gewonnen hat. Der Kandidat wird sein Follower.</translation>
+    </message>
+    <message>
+        <source>The client gets its answer once a majority holds the entry. The leader keeps trying until the other followers have it too.</source>
+        <translation>Der Client bekommt seine Antwort, sobald eine Mehrheit den Eintrag hat. Der Leader versucht es weiter, bis auch die übrigen Follower ihn haben.</translation>
+    </message>
+    <message>
+        <source>The leader commits an entry of its own term once three of five servers hold it. For an older entry, that is not enough (§5.4.2).</source>
+        <translation>Der Leader committet einen Eintrag seines eigenen Terms, sobald drei von fünf Servern ihn haben. Für einen älteren Eintrag genügt das nicht (§5.4.2).</translation>
+    </message>
+    <message>
+        <source>A follower knows that an entry is committed from leaderCommit in the next AppendEntries or heartbeat.</source>
+        <translation>Dass ein Eintrag committet ist, erfährt ein Follower aus leaderCommit im nächsten AppendEntries oder Heartbeat.</translation>
+    </message>
+    <message>
+        <source>prevLogIndex and prevLogTerm name the entry before the new ones. A follower that lacks this entry refuses them.</source>
+        <translation>prevLogIndex und prevLogTerm nennen den Eintrag vor den neuen. Ein Follower, dem dieser Eintrag fehlt, lehnt sie ab.</translation>
+    </message>
+    <message>
+        <source>After each refusal, the leader tries one entry earlier. From where the logs agree, its entries replace those of the follower.</source>
+        <translation>Nach jeder Ablehnung versucht es der Leader einen Eintrag früher. Ab der Stelle, an der die Logs übereinstimmen, ersetzen seine Einträge die des Followers.</translation>
+    </message>
+    <message>
+        <source>Stepping back one entry at a time is slow. If the follower names the conflicting term, the leader skips all its entries at once.</source>
+        <translation>Eintrag für Eintrag zurückzugehen ist langsam. Nennt der Follower den Term des Konflikts, überspringt der Leader alle seine Einträge auf einmal.</translation>
+    </message>
+    <message>
+        <source>Where two logs conflict, the follower&apos;s log changes. A server loses entries only while it is a follower.</source>
+        <translation>Wo zwei Logs einander widersprechen, ändert sich das des Followers. Ein Server verliert Einträge nur, solange er Follower ist.</translation>
+    </message>
+    <message>
+        <source>A voter first compares the terms of the last entries. Only if they are equal is the longer log more up to date.</source>
+        <translation>Ein Wähler vergleicht zuerst den Term des letzten Eintrags. Nur wenn er gleich ist, ist das längere Log aktueller.</translation>
+    </message>
+    <message>
+        <source>The winner&apos;s log is then at least as long as the voter&apos;s. By Log Matching, it holds all of the voter&apos;s entries.</source>
+        <translation>Das Log des Siegers ist dann mindestens so lang wie das des Wählers. Nach Log Matching enthält es alle Einträge des Wählers.</translation>
+    </message>
+    <message>
+        <source>A server applies only committed entries, and every later leader holds them. So no different entry is ever committed at that index.</source>
+        <translation>Ein Server wendet nur committete Einträge an, und jeder spätere Leader hat sie. Also wird an diesem Index nie ein anderer Eintrag committet.</translation>
+    </message>
+    <message>
+        <source>The followers notice the crash only when the first election timer runs out. The election itself is much shorter.</source>
+        <translation>Die Follower bemerken den Absturz erst, wenn der erste Wahltimer abläuft. Die Wahl selbst ist viel kürzer.</translation>
+    </message>
+    <message>
+        <source>S1 is not in C new. It leads until C new is committed, but its own copy does not count for that majority.</source>
+        <translation>S1 gehört nicht zu C new. Er führt, bis C new committet ist, aber seine eigene Kopie zählt für diese Mehrheit nicht.</translation>
+    </message>
+    <message>
+        <source>The first entry after a snapshot needs a prevLogIndex and a prevLogTerm. The snapshot keeps both, since that entry&apos;s predecessor is gone.</source>
+        <translation>Der erste Eintrag nach einem Snapshot braucht prevLogIndex und prevLogTerm. Der Snapshot bewahrt beide, denn der Vorgänger dieses Eintrags ist weg.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::AboutDialog</name>
@@ -6862,7 +6942,7 @@ Szenario: %3
     </message>
     <message>
         <source>Terms that S%1 led</source>
-        <translation>Terms, die S%1 führte</translation>
+        <translation>Terme, die S%1 führte</translation>
     </message>
 </context>
 <context>
@@ -11874,6 +11954,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>New exam…</source>
         <translation>Neue Klausur…</translation>
     </message>
+    <message>
+        <source>Back to the hits</source>
+        <translation>Zurück zu den Treffern</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::WhyPanel</name>
@@ -14701,7 +14785,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>S1 commits an entry that S2 has only in memory. S2 crashes, and then votes for S3, which lacks the entry (Figure 2, persistent state).</source>
-        <translation>S1 committet einen Eintrag, den S2 nur im Speicher hat. S2 stürzt ab und stimmt dann für S3, dem der Eintrag fehlt (Abbildung 2, „Persistenter Zustand“).</translation>
+        <translation>S1 committet einen Eintrag, den S2 nur im Arbeitsspeicher hat. S2 stürzt ab und stimmt dann für S3, dem der Eintrag fehlt (Abbildung 2, „Persistenter Zustand“).</translation>
     </message>
     <message>
         <source>S1 has committed x=1; S2 does not know that yet</source>
@@ -19936,7 +20020,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>let its election timer run out</source>
-        <translation>seinen Wahl-Timer ablaufen lassen</translation>
+        <translation>seinen Wahltimer ablaufen lassen</translation>
     </message>
     <message>
         <source>a command for the leader</source>
@@ -21620,7 +21704,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>votedFor is kept only in memory. After a crash, it can vote again in the same term.</source>
-        <translation>votedFor steht nur im Speicher. Nach einem Absturz kann er im selben Term noch einmal stimmen.</translation>
+        <translation>votedFor steht nur im Arbeitsspeicher. Nach einem Absturz kann er im selben Term noch einmal stimmen.</translation>
     </message>
     <message>
         <source>It votes for any log, however old</source>
@@ -21656,7 +21740,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>currentTerm is kept only in memory. After a crash, it can vote again in a term in which it has voted.</source>
-        <translation>currentTerm steht nur im Speicher. Nach einem Absturz kann er in einem Term stimmen, in dem er schon gestimmt hat.</translation>
+        <translation>currentTerm steht nur im Arbeitsspeicher. Nach einem Absturz kann er in einem Term stimmen, in dem er schon gestimmt hat.</translation>
     </message>
     <message>
         <source>A heartbeat clears its vote</source>
@@ -21740,7 +21824,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>It compares the last terms, not the lengths</source>
-        <translation>Er vergleicht die letzten Terms, nicht die Längen</translation>
+        <translation>Er vergleicht die letzten Terme, nicht die Längen</translation>
     </message>
     <message>
         <source>A candidate whose log ends in the same term gets its vote, even if it lacks the last entries.</source>
@@ -21752,7 +21836,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>The longer log wins, and terms are compared only if the lengths are equal. In Raft, the term comes first.</source>
-        <translation>Das längere Log gewinnt, und nur gleich lange werden nach ihren Terms verglichen. Es ist umgekehrt richtig.</translation>
+        <translation>Das längere Log gewinnt, und nur gleich lange werden nach ihren Termen verglichen. Es ist umgekehrt richtig.</translation>
     </message>
     <message>
         <source>It truncates its log at every message</source>
@@ -25818,7 +25902,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>The leader counts a copy that is only in memory. If that follower crashes before it hears of the commit, the copy is gone.</source>
-        <translation>Der Leader zählt eine Kopie, die nur im Speicher liegt. Stürzt dieser Follower ab, bevor er vom Commit hört, ist die Kopie weg.</translation>
+        <translation>Der Leader zählt eine Kopie, die nur im Arbeitsspeicher liegt. Stürzt dieser Follower ab, bevor er vom Commit hört, ist die Kopie weg.</translation>
     </message>
     <message>
         <source>It writes its vote first, and then its term</source>
@@ -25850,7 +25934,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>The longest log need not win: voters compare the last terms first.</source>
-        <translation>Das längste Log muss nicht gewinnen: Wähler vergleichen zuerst die letzten Terms.</translation>
+        <translation>Das längste Log muss nicht gewinnen: Wähler vergleichen zuerst die letzten Terme.</translation>
     </message>
     <message>
         <source>The highest last term is not enough: with equal last terms, the longer log is more up to date.</source>
@@ -26066,7 +26150,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>A server keeps votedFor only in memory.</source>
-        <translation>Ein Server hält votedFor nur im Speicher.</translation>
+        <translation>Ein Server hält votedFor nur im Arbeitsspeicher.</translation>
     </message>
     <message>
         <source>A voter does not look at the candidate&apos;s log.</source>
@@ -26086,7 +26170,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>A voter compares only the last terms of the logs.</source>
-        <translation>Ein Wähler vergleicht nur die letzten Terms der Logs.</translation>
+        <translation>Ein Wähler vergleicht nur die letzten Terme der Logs.</translation>
     </message>
     <message>
         <source>A leader commits every entry that a majority holds, whatever its term.</source>
@@ -26258,7 +26342,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>Each open cell was tried with the terms up to %1.</source>
-        <translation>Jede offene Zelle wurde mit den Terms bis %1 probiert.</translation>
+        <translation>Jede offene Zelle wurde mit den Termen bis %1 probiert.</translation>
     </message>
     <message>
         <source>Later terms may have begun, unless you add “no term after”.</source>
@@ -26270,7 +26354,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>The search gave up on some terms, which may fit, too.</source>
-        <translation>Bei einigen Terms hat die Suche aufgegeben; auch sie könnten passen.</translation>
+        <translation>Bei einigen Termen hat die Suche aufgegeben; auch sie könnten passen.</translation>
     </message>
     <message>
         <source>a search does not know “%1”</source>
@@ -26926,7 +27010,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>Voters compare the last terms first. With equal last terms, the longer log is more up to date (§5.4.1).</source>
-        <translation>Wähler vergleichen zuerst die letzten Terms. Sind sie gleich, ist das längere Log aktueller (§5.4.1).</translation>
+        <translation>Wähler vergleichen zuerst die letzten Terme. Sind sie gleich, ist das längere Log aktueller (§5.4.1).</translation>
     </message>
     <message>
         <source>S%1 (last term %3, length %4) can win with the votes of %2.</source>
@@ -26946,7 +27030,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>The first %1 entries are safe, with the terms %2.</source>
-        <translation>Die ersten %1 Einträge sind sicher, mit den Terms %2.</translation>
+        <translation>Die ersten %1 Einträge sind sicher, mit den Termen %2.</translation>
     </message>
     <message>
         <source>That would break %1.</source>
@@ -27086,7 +27170,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>S1 and S2 have committed two entries of term 1, and S3 holds only the first. The last terms are equal, so S3 wins term 2 with the vote of S2.</source>
-        <translation>S1 und S2 haben zwei Einträge aus Term 1 committet, und S3 hat nur den ersten. Die letzten Terms sind gleich, also gewinnt S3 Term 2 mit der Stimme von S2.</translation>
+        <translation>S1 und S2 haben zwei Einträge aus Term 1 committet, und S3 hat nur den ersten. Die letzten Terme sind gleich, also gewinnt S3 Term 2 mit der Stimme von S2.</translation>
     </message>
     <message>
         <source>In term 4, S1 commits an entry of term 2 that S1, S2 and S3 hold. S5 has an entry of term 3 there, wins term 5 with the votes of S3 and S4, and overwrites it (Figure 8).</source>
@@ -27110,7 +27194,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>In term 1, S1 commits an entry that S2 has only in memory. S2 restarts without it. S3 lacks it too, and wins term 2 with the vote of S2.</source>
-        <translation>In Term 1 committet S1 einen Eintrag, den S2 nur im Speicher hat. S2 startet ohne ihn neu. Auch S3 fehlt er, und S3 gewinnt Term 2 mit der Stimme von S2.</translation>
+        <translation>In Term 1 committet S1 einen Eintrag, den S2 nur im Arbeitsspeicher hat. S2 startet ohne ihn neu. Auch S3 fehlt er, und S3 gewinnt Term 2 mit der Stimme von S2.</translation>
     </message>
     <message>
         <source>S1 leads term 1, hears of term 2, clears votedFor, and crashes before it stores the term. Back in term 1, it votes for S3, which wins term 1 too.</source>
@@ -27338,7 +27422,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>It campaigned with the log of S%1 up to index %2. %3 each hold a different branch that was already ahead of that.</source>
-        <translation>Er kandidierte mit dem Log von S%1 bis Index %2. %3 haben je einen anderen Zweig, der dem schon voraus war.</translation>
+        <translation>Er kandidierte mit dem Log von S%1 bis Index %2. Die Logs von %3 weichen davon ab und waren schon damals aktueller.</translation>
     </message>
     <message>
         <source>Applying entries</source>
@@ -28042,6 +28126,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>It has already heard from %1.</source>
         <translation>Von %1 hat er schon Antwort.</translation>
+    </message>
+    <message>
+        <source>Student number:</source>
+        <translation>Matrikelnummer:</translation>
     </message>
 </context>
 </TS>

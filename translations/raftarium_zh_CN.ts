@@ -6128,6 +6128,86 @@ Scenario: %3
         <source>A server cannot know in time whether a configuration is committed, so it uses the latest one in its log.</source>
         <translation>服务器无法及时知道配置是否已提交，所以它使用自己日志中最新的配置。</translation>
     </message>
+    <message>
+        <source>A leader needs a majority, and each server votes once per term. Here S2 breaks that rule, and term 1 gets two leaders.</source>
+        <translation>领导者需要多数派的选票，而每台服务器每个任期只投一票。这里 S2 违反了这条规则，于是任期 1 有了两个领导者。</translation>
+    </message>
+    <message>
+        <source>A leader never deletes or overwrites entries in its own log. Here S1 breaks that rule, and deletes x=1.</source>
+        <translation>领导者从不删除或覆盖自己日志中的条目。这里 S1 违反了这条规则，删除了 x=1。</translation>
+    </message>
+    <message>
+        <source>A follower takes an entry only if the one before it has the leader&apos;s index and term. Here S3 does not check the term, and the logs differ.</source>
+        <translation>只有前一个条目的索引和任期都与领导者一致，跟随者才接受新条目。这里 S3 不检查任期，于是日志出现分歧。</translation>
+    </message>
+    <message>
+        <source>A candidate that lacks a committed entry gets no majority. Here the voters do not compare logs, so S3 wins without the entry.</source>
+        <translation>缺少已提交条目的候选人得不到多数派的选票。这里投票成员不比较日志，于是 S3 没有该条目也当选了。</translation>
+    </message>
+    <message>
+        <source>Servers execute only committed entries. Here S1 executes x=1 too early, and the others commit x=2 at that index.</source>
+        <translation>服务器只执行已提交的条目。这里 S1 过早执行了 x=1，而其他服务器在同一索引提交了 x=2。</translation>
+    </message>
+    <message>
+        <source>A server that was away adopts the term that it hears next. S1 goes from term 1 straight to term 4.</source>
+        <translation>离开过的服务器会采用它接下来听到的任期。S1 从任期 1 直接跳到任期 4。</translation>
+    </message>
+    <message>
+        <source>An AppendEntries of the same term shows that another server has won. The candidate becomes its follower.</source>
+        <translation>收到同一任期的 AppendEntries，说明别的服务器已经当选。候选人于是成为跟随者。</translation>
+    </message>
+    <message>
+        <source>The client gets its answer once a majority holds the entry. The leader keeps trying until the other followers have it too.</source>
+        <translation>多数派持有条目后，客户端就得到答复。领导者会一直重试，直到其余跟随者也持有它。</translation>
+    </message>
+    <message>
+        <source>The leader commits an entry of its own term once three of five servers hold it. For an older entry, that is not enough (§5.4.2).</source>
+        <translation>五台服务器中有三台持有领导者当前任期的条目，它就提交该条目。对于旧任期的条目，这还不够（§5.4.2）。</translation>
+    </message>
+    <message>
+        <source>A follower knows that an entry is committed from leaderCommit in the next AppendEntries or heartbeat.</source>
+        <translation>跟随者从下一条 AppendEntries 或心跳中的 leaderCommit 知道条目已提交。</translation>
+    </message>
+    <message>
+        <source>prevLogIndex and prevLogTerm name the entry before the new ones. A follower that lacks this entry refuses them.</source>
+        <translation>prevLogIndex 和 prevLogTerm 指明新条目的前一个条目。缺少该条目的跟随者会拒绝这些新条目。</translation>
+    </message>
+    <message>
+        <source>After each refusal, the leader tries one entry earlier. From where the logs agree, its entries replace those of the follower.</source>
+        <translation>每被拒绝一次，领导者就回退一个条目再试。从日志一致的位置起，它的条目覆盖跟随者的条目。</translation>
+    </message>
+    <message>
+        <source>Stepping back one entry at a time is slow. If the follower names the conflicting term, the leader skips all its entries at once.</source>
+        <translation>逐条回退很慢。如果跟随者指出冲突的任期，领导者就能一次跳过该任期的全部条目。</translation>
+    </message>
+    <message>
+        <source>Where two logs conflict, the follower&apos;s log changes. A server loses entries only while it is a follower.</source>
+        <translation>两份日志冲突时，改变的是跟随者的日志。服务器只有在作为跟随者时才会失去条目。</translation>
+    </message>
+    <message>
+        <source>A voter first compares the terms of the last entries. Only if they are equal is the longer log more up to date.</source>
+        <translation>投票成员先比较最后一个条目的任期。只有任期相同时，更长的日志才更新。</translation>
+    </message>
+    <message>
+        <source>The winner&apos;s log is then at least as long as the voter&apos;s. By Log Matching, it holds all of the voter&apos;s entries.</source>
+        <translation>这时获胜者的日志至少与投票成员的一样长。根据日志匹配，它持有投票成员的全部条目。</translation>
+    </message>
+    <message>
+        <source>A server applies only committed entries, and every later leader holds them. So no different entry is ever committed at that index.</source>
+        <translation>服务器只应用已提交的条目，而之后的每个领导者都持有它们。所以该索引上永远不会提交别的条目。</translation>
+    </message>
+    <message>
+        <source>The followers notice the crash only when the first election timer runs out. The election itself is much shorter.</source>
+        <translation>直到第一个选举计时器到期，跟随者才发现崩溃。选举本身要短得多。</translation>
+    </message>
+    <message>
+        <source>S1 is not in C new. It leads until C new is committed, but its own copy does not count for that majority.</source>
+        <translation>S1 不在 C new 中。它一直领导到 C new 提交为止，但它自己的副本不计入这个多数派。</translation>
+    </message>
+    <message>
+        <source>The first entry after a snapshot needs a prevLogIndex and a prevLogTerm. The snapshot keeps both, since that entry&apos;s predecessor is gone.</source>
+        <translation>快照之后的第一个条目也需要 prevLogIndex 和 prevLogTerm。前一个条目已被丢弃，所以快照保存这两个值。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::AboutDialog</name>
@@ -11843,6 +11923,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>New exam…</source>
         <translation>新建试卷…</translation>
+    </message>
+    <message>
+        <source>Back to the hits</source>
+        <translation>返回搜索结果</translation>
     </message>
 </context>
 <context>
@@ -28012,6 +28096,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>It has already heard from %1.</source>
         <translation>它已经收到了 %1 的答复。</translation>
+    </message>
+    <message>
+        <source>Student number:</source>
+        <translation>学号：</translation>
     </message>
 </context>
 </TS>

@@ -8,6 +8,7 @@
 #include "app/window/TopTools.h"
 #include "raftcore/simulation/actions/GuestActions.h"
 #include "widgets/charts/ChartsView.h"
+#include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/explore/BoardPage.h"
 #include "widgets/explore/ChallengeHint.h"
@@ -106,9 +107,18 @@ QWidget* joinWhy(const PanelHost& host, const QList<QWidget*>& views) {
         column->addWidget(each, each == views.constLast() ? 2 : 3);
     auto* inspector = all->findChild<Inspector*>();
     inspector->setAttribute(Qt::WA_StyledBackground);
-    const auto showFields = [host, inspector] {
-        inspector->setVisible(host.view.selected() && host.view.selected()->subject != scene::Subject::answer);
+    const auto showFields = [host, all, column, inspector, events = views.constLast()] {
+        const bool hasFields = host.view.selected() && host.view.selected()->subject != scene::Subject::answer;
+        // Below the stage, three parts above each other would get one line each.
+        const bool isFlat = hasFields && all->width() > 2 * all->height();
+        column->setDirection(isFlat ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+        events->setVisible(!isFlat);
+        inspector->setVisible(hasFields);
     };
+    new EventHandler(*inspector, *all, QEvent::Resize, [showFields](QEvent& /*event*/) {
+        showFields();
+        return false;
+    });
     QObject::connect(&host.view, &ViewState::selectionChanged, inspector, showFields);
     showFields();
     SentenceView& sentence = host.window.sentence();

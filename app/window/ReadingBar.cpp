@@ -6,6 +6,8 @@
 #include "widgets/controls/Setup.h"
 #include "widgets/shipped/ShippedLibrary.h"
 
+#include <QRegularExpression>
+
 namespace raftarium {
 
 ReadingBar::ReadingBar(MainWindow& window)
@@ -81,7 +83,12 @@ void ReadingBar::show(const raft::LibraryEntry& entry) {
     for (const raft::Bookmark* caption : session_.timeline().tree().captions()) {
         if (moments_.size() == 1 || !std::ranges::binary_search(moments_, caption->events))
             continue;
-        auto* step = styled("panelName", makeQuietButton("readingStep", QString::number(steps_->layout()->count())));
+        // The panels of a figure keep the letters that the paper gives them.
+        static const QRegularExpression panel(QStringLiteral("^[(（][a-z][)）]"));
+        const QString letter = panel.match(QString::fromStdString(caption->caption)).captured();
+        auto* step = styled(
+            "panelName",
+            makeQuietButton("readingStep", letter.isEmpty() ? QString::number(steps_->layout()->count()) : letter));
         step->setCheckable(true);
         step->setToolTip(QString::fromStdString(caption->caption));
         step->setProperty("events", static_cast<qulonglong>(caption->events));

@@ -224,6 +224,8 @@ QWidget* WelcomePage::makePaperBar() {
     pdf->setToolTip(QLatin1String(raft::kPaperAddress));
     connect(pdf, &QToolButton::clicked, this,
             [] { QDesktopServices::openUrl(QUrl(QLatin1String(raft::kPaperAddress))); });
+    toHits_ = add("backToHits", tr("Back to the hits"));
+    connect(toHits_, &QToolButton::clicked, this, [this] { search_->setText(leftQuery_); });
     toRun_ = add("backToRun", tr("Back to the run"));
     connect(toRun_, &QToolButton::clicked, this, &WelcomePage::close);
     return bar;
@@ -469,6 +471,7 @@ void WelcomePage::showHeading() {
     heading_->setText(heading);
     sentence_->setText(sentence);
     sentence_->setVisible(!sentence.isEmpty());
+    toHits_->setVisible(!leftQuery_.isEmpty());
     paperBar_->setVisible(key_ == kPaper && !isSearch);
     for (QToolButton* button : std::as_const(sectionButtons_))
         button->setVisible(section != nullptr);
@@ -498,6 +501,7 @@ void WelcomePage::follow(const QString& id) {
 
 void WelcomePage::openPaperAt(const raft::LibraryEntry& place) {
     const bool comesFromRun = isHidden() || !toRun_->isHidden();
+    leftQuery_ = isHidden() ? QString() : search_->text();
     const QSignalBlocker quiet(search_);
     search_->clear();
     key_ = kPaper;

@@ -129,6 +129,9 @@ private:
     /// To the contents, the previous section and the next one.
     QList<QToolButton*> sectionButtons_;
     QToolButton* toRun_ = nullptr;
+    QToolButton* toHits_ = nullptr;
+    /// The search whose hit has led to the paper.
+    QString leftQuery_;
     QMenu* languages_ = nullptr;
     QListWidget* side_ = nullptr;
     QLineEdit* search_ = nullptr;

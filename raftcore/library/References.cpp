@@ -73,6 +73,11 @@ void takeSuffix(std::string_view text, Reference& reference) {
 
 /// "图八" as "图  8". The spaces keep all positions as they were.
 std::string withArabicNumbers(std::string text) {
+    if (text.find("图") == std::string::npos && text.find("第") == std::string::npos)
+        return text;
+    // These words end in the character for a figure: "try", "attempt", "intend" and "view".
+    for (const std::string word : {"试图", "企图", "意图", "视图"})
+        replaceAll(text, word, std::string(word.size(), '_'));
     constexpr std::array<std::string_view, 10> kDigits{"", "一", "二", "三", "四", "五", "六", "七", "八", "九"};
     for (std::size_t value = 2 * kDigits.size() - 1; value > 0; --value) {
         const std::string chinese = (value >= 10 ? "十" : "") + std::string(kDigits[value % 10]);

@@ -3,6 +3,7 @@
 #include "tests/support/window/WindowFixture.h"
 #include "widgets/charts/DowntimePage.h"
 #include "widgets/controls/TimeBox.h"
+#include "widgets/inspector/Inspector.h"
 
 #include <QChartView>
 
@@ -126,6 +127,34 @@ TEST_F(ReadingThePaper, TheSectionInWhyOpensThePaper) {
     EXPECT_EQ(label("welcomeHeading"), "§5.2 Leader election");
     press("backToRun");
     EXPECT_FALSE(window().welcome().isVisible());
+}
+
+TEST_F(ReadingThePaper, ASectionLeadsBackToTheHits) {
+    QTest::keyClicks(find<QLineEdit>("welcomeSearch"), "log compaction");
+    clickRow("entries", "Log compaction");
+    ASSERT_EQ(label("welcomeHeading"), "§7 Log compaction");
+
+    press("backToHits");
+
+    EXPECT_EQ(find<QLineEdit>("welcomeSearch")->text(), "log compaction");
+}
+
+TEST_F(ReadingThePaper, StepsHaveTheLettersOfThePaper) {
+    openInPaper("Committing entries", "Figure 8 (d)");
+    EXPECT_EQ(window().findChildren<QToolButton*>("readingStep").constLast()->text(), "(d)");
+}
+
+TEST_F(ReadingThePaper, WhyAndTheFieldsStandSideBySide) {
+    openInPaper("Committing entries", "Figure 8 (d)");
+    window().stage().setFocus();
+    key(Qt::Key_3);
+    key(Qt::Key_2, Qt::ControlModifier);
+    waitForRefresh();
+
+    const auto* fields = window().findChild<Inspector*>();
+    ASSERT_TRUE(fields->isVisible());
+    EXPECT_EQ(fields->height(), fields->parentWidget()->height());
+    EXPECT_EQ(window().width(), 683);
 }
 
 TEST_F(ReadingThePaper, TheSearchSaysWhenItFindsNothing) {

@@ -105,6 +105,11 @@ TEST(LibrarySearch, TakesANumberAsAReference) {
     EXPECT_EQ(firstHit("figure 99"), "nothing");
 }
 
+TEST(LibrarySearch, TakesNoPartOfAChineseWordForAFigure) {
+    EXPECT_TRUE(raft::referencesIn("试图一次添加两台").empty());
+    EXPECT_EQ(raft::referencesIn("试图理解图八").at(0).number, "8");
+}
+
 TEST(LibrarySearch, OffersTheNumbersOfTheOtherEditions) {
     EXPECT_TRUE(firstHit("Figure 3.7").starts_with("Figure 8"));
     EXPECT_EQ(sectionOfFirstHit("dissertation 3.6.2"), "5.4.2");
