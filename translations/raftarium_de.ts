@@ -11997,6 +11997,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Open this section of the paper</source>
         <translation>Diesen Abschnitt des Papers öffnen</translation>
     </message>
+    <message>
+        <source>About the last event:</source>
+        <translation>Zum letzten Ereignis:</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::WindowPanels</name>

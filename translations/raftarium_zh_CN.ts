@@ -11967,6 +11967,10 @@ Click to go to the event that wrote it.</source>
         <source>Open this section of the paper</source>
         <translation>打开论文的这一节</translation>
     </message>
+    <message>
+        <source>About the last event:</source>
+        <translation>关于上一个事件：</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::WindowPanels</name>

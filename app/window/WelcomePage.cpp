@@ -240,8 +240,8 @@ void WelcomePage::readLibrary() {
     for (const raft::LibraryEntry& each : library.entries()) {
         const QString text = QString::fromStdString(each.text);
         // An answer is read in the list.
-        const bool isCut = each.kind == raft::LibraryEntry::Kind::scenario ||
-                           each.kind == raft::LibraryEntry::Kind::claim || each.kind == raft::LibraryEntry::Kind::step;
+        const bool isCut =
+            each.kind == raft::LibraryEntry::Kind::scenario || each.kind == raft::LibraryEntry::Kind::step;
         entries_.push_back({&each,
                             {},
                             each.opensLesson() ? each.lessons.front() : 0,

@@ -267,7 +267,9 @@ std::vector<LibraryHit> LibrarySearch::find(std::string_view query) const {
     std::vector<LibraryHit> hits;
     const auto add = [&](const LibraryHit& hit) {
         const auto isSame = [&hit](const LibraryHit& other) {
-            return other.entry->title == hit.entry->title && other.entry->name == hit.entry->name;
+            const bool repeatsText =
+                hit.entry->kind == LibraryEntry::Kind::scenario && other.entry->text == hit.entry->text;
+            return other.entry->name == hit.entry->name && (other.entry->title == hit.entry->title || repeatsText);
         };
         if (hits.size() < kMostHits && std::none_of(hits.begin(), hits.end(), isSame))
             hits.push_back({hit.entry, hit.label.empty() ? library_.labelOf(*hit.entry, true) : hit.label});

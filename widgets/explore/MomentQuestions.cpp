@@ -48,6 +48,8 @@ MomentQuestions::MomentQuestions(Session& session, Player& player, ViewState& vi
     setObjectName(QStringLiteral("momentQuestions"));
     setAccessibleName(tr("At this moment"));
     area_->setAccessibleName(tr("Answers"));
+    // In a low panel, the answers give way. Otherwise the buttons above them would be cut off.
+    area_->setMinimumHeight(fontMetrics().height());
     other_->setFocusPolicy(Qt::TabFocus);
     auto* entries = named("askEntries", new QPushButton(tr("Which entries are safe?")));
     entries->setFocusPolicy(Qt::TabFocus);

@@ -153,6 +153,7 @@ TEST_F(ReadingThePaper, WhyAndTheFieldsStandSideBySide) {
 
     const auto* fields = window().findChild<Inspector*>();
     ASSERT_TRUE(fields->isVisible());
+    EXPECT_TRUE(find<QLabel>("whyEventHeading")->isVisible());
     EXPECT_EQ(fields->height(), fields->parentWidget()->height());
     EXPECT_EQ(window().width(), 683);
 }

@@ -143,6 +143,11 @@ TEST(LibrarySearch, AnswersReadersInTheFirstThreeHits) {
     }
 }
 
+TEST(LibrarySearch, ListsNoScenarioAfterAClaimWithItsText) {
+    const std::vector<raft::LibraryHit> hits = shippedSearch().find("A slow minority delays nothing");
+    EXPECT_EQ(std::ranges::count_if(hits, [](const auto& each) { return each.entry->name == "slow-minority"; }), 1);
+}
+
 TEST(LibrarySearch, CoversStepsScenariosRulesAndTheGlossary) {
     std::set<LibraryKind> found;
     for (const char* query : {"matchIndex", "heartbeat", "split vote", "snapshot"}) {

@@ -35,6 +35,7 @@ WhyPanel::WhyPanel(const Session& session, const Player& player, scene::EventBoo
     , book_(book)
     , view_(view)
     , answer_(withMarkup(makeLinkLabel("whyForetold")))
+    , eventHeading_(styled("quiet", named("whyEventHeading", new QLabel(tr("About the last event:")))))
     , sentence_(makeLinkLabel("whySentence"))
     , more_(makeLinkLabel("whyMore"))
     , chips_(new QWidget)
@@ -50,9 +51,10 @@ WhyPanel::WhyPanel(const Session& session, const Player& player, scene::EventBoo
         row->setLayout(new FlowLayout(6));
     auto* inside = new QWidget;
     auto* column = makeColumn(inside, {15, 12, 15, 10}, 8);
-    addWidgets(*column, {answer_, chips_, rule_, sentence_, changes_, links_, more_, otherChips_, otherRule_, lesson_});
+    addWidgets(*column, {answer_, eventHeading_, chips_, rule_, sentence_, changes_, links_, more_, otherChips_,
+                         otherRule_, lesson_});
     column->addStretch(1);
-    for (QWidget* widget : std::initializer_list<QWidget*>{chips_, rule_, otherChips_, otherRule_})
+    for (QWidget* widget : std::initializer_list<QWidget*>{eventHeading_, chips_, rule_, otherChips_, otherRule_})
         widget->hide();
     putInto(*this, inside);
     connect(links_, &QLabel::linkActivated, this,
@@ -144,6 +146,8 @@ void WhyPanel::answerChosen() {
         words = isMessage ? prediction(chosen->number).toHtmlEscaped() : diagnosis();
     answer_->setText(words);
     answer_->setVisible(!words.isEmpty());
+    // Otherwise the event's rule would be read as the reason for this answer.
+    eventHeading_->setVisible(!words.isEmpty() && session_.events() > 0);
 }
 
 void WhyPanel::refresh() {

@@ -75,6 +75,7 @@ private:
     scene::EventBook& book_;
     const ViewState& view_;
     QLabel* answer_;
+    QLabel* eventHeading_;
     QLabel* sentence_;
     QLabel* more_;
     QWidget* chips_;
