@@ -79,15 +79,15 @@ void LibrarySearch::addEntry(std::size_t position) {
         std::accumulate(entry.details.begin(), entry.details.end(), std::string(),
                         [](std::string all, const std::string& each) { return std::move(all) + " " + each; });
     titles_.push_back(entry.kind == LibraryEntry::Kind::step ? Tokens() : tokenizer_.tokens(entry.title));
-    struct Field {
+    struct WeightedText {
         std::string_view text;
         double weight;
         double usualLength;
     };
     // All steps have their lesson's title.
     const double titleWeight = entry.kind == LibraryEntry::Kind::step ? 0.3 : 3;
-    for (const Field& field : {Field{entry.title, titleWeight, 5}, Field{entry.keywords, 2.5, 7},
-                               Field{entry.text, 1, 15}, Field{details, 0.4, 25}}) {
+    for (const WeightedText& field : {WeightedText{entry.title, titleWeight, 5}, WeightedText{entry.keywords, 2.5, 7},
+                                      WeightedText{entry.text, 1, 15}, WeightedText{details, 0.4, 25}}) {
         spelling_.learn(field.text);
         const Tokens tokens = tokenizer_.tokens(field.text);
         const double weight = 2 * field.weight / (1 + static_cast<double>(tokens.size()) / field.usualLength);

@@ -26,9 +26,9 @@ Cluster sample() {
     return Cluster(configuration);
 }
 
-std::vector<std::string> keysOf(const Json& json) {
+std::vector<std::string> keysOf(const Json& object) {
     std::vector<std::string> keys;
-    for (const auto& [key, value] : json.items())
+    for (const auto& [key, value] : object.items())
         keys.push_back(key);
     return keys;
 }
@@ -38,10 +38,10 @@ Json eventWith(Cluster& cluster, const char* kind, ServerId server, const char* 
     Event event;
     while (cluster.nextEventTime() != kNever) {
         cluster.step(&event);
-        Json json = Json::parse(eventJson(event, cluster));
-        if (json["kind"] == kind && json["server"] == server && json["message"].is_object() &&
-            json["message"]["type"] == type)
-            return json;
+        Json object = Json::parse(eventJson(event, cluster));
+        if (object["kind"] == kind && object["server"] == server && object["message"].is_object() &&
+            object["message"]["type"] == type)
+            return object;
     }
     return {};
 }
