@@ -62,6 +62,7 @@ void LecturePlayer::release() {
     document_.markDiscarded();
     session_.setKeepsMain(lessons_.guide() != nullptr);
     screens_ = {};
+    leaving_.reset();
     view_.setSteps({});
     if (!lessons_.guide()) {
         view_.setLesson({});

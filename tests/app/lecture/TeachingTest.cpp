@@ -117,6 +117,18 @@ TEST_F(Teaching, PageDownPlaysToTheNextStepAndStops) {
     EXPECT_TRUE(projected("questionBoard").startsWith("(d)"));
 }
 
+TEST_F(Teaching, ARunCanBeOpenedOnTheWayToTheNextStep) {
+    addFigure8();
+    present();
+    key(Qt::Key_PageDown);
+    ASSERT_TRUE(window().player().isPlaying());
+
+    window().files().openShipped("split-vote", {});
+
+    EXPECT_EQ(talk().shown(), nullptr);
+    EXPECT_TRUE(talk().text().empty());
+}
+
 TEST_F(Teaching, ASecondPressSkipsAndPageUpGoesBackAtOnce) {
     addFigure8();
     present();
