@@ -75,8 +75,9 @@ void takeSuffix(std::string_view text, Reference& reference) {
 std::string withArabicNumbers(std::string text) {
     if (text.find("图") == std::string::npos && text.find("第") == std::string::npos)
         return text;
-    // These words end in the character for a figure: "try", "attempt", "intend" and "view".
-    for (const std::string word : {"试图", "企图", "意图", "视图"})
+    // The last four words end in the character for a figure: "try", "attempt", "intend" and "view". The first four
+    // ("note", "watch", "try out" and "test") go before them, since with a figure after them they would look like one.
+    for (const std::string word : {"注意", "留意", "尝试", "测试", "试图", "企图", "意图", "视图"})
         replaceAll(text, word, std::string(word.size(), '_'));
     constexpr std::array<std::string_view, 10> kDigits{"", "一", "二", "三", "四", "五", "六", "七", "八", "九"};
     for (std::size_t value = 2 * kDigits.size() - 1; value > 0; --value) {

@@ -108,6 +108,8 @@ TEST(LibrarySearch, TakesANumberAsAReference) {
 TEST(LibrarySearch, TakesNoPartOfAChineseWordForAFigure) {
     EXPECT_TRUE(raft::referencesIn("试图一次添加两台").empty());
     EXPECT_EQ(raft::referencesIn("试图理解图八").at(0).number, "8");
+    EXPECT_EQ(raft::referencesIn("注意图8").at(0).number, "8");
+    EXPECT_EQ(raft::referencesIn("测试图八").at(0).number, "8");
 }
 
 TEST(LibrarySearch, OffersTheNumbersOfTheOtherEditions) {
