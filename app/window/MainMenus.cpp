@@ -93,7 +93,11 @@ void MainMenus::findInEvents() {
     if (window_.projector())
         return window_.projector()->toggle(panelId::kEvents, false);
     panels_.bringUp(panelId::kWhy);
-    window_.part<EventsPanel>().find().open();
+    auto& events = window_.part<EventsPanel>();
+    // In a flat panel, the fields of the selection have taken the place of the events.
+    if (events.isHidden())
+        view_.select(std::nullopt);
+    events.find().open();
 }
 
 void MainMenus::makeFileMenu() {

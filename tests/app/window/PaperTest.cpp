@@ -158,6 +158,20 @@ TEST_F(ReadingThePaper, WhyAndTheFieldsStandSideBySide) {
     EXPECT_EQ(window().width(), 683);
 }
 
+TEST_F(ReadingThePaper, FindingInEventsTakesThePlaceOfTheFields) {
+    openInPaper("Committing entries", "Figure 8 (d)");
+    window().stage().setFocus();
+    key(Qt::Key_3);
+    key(Qt::Key_2, Qt::ControlModifier);
+    waitForRefresh();
+    key(Qt::Key_F, Qt::ControlModifier);
+
+    const auto* field = qobject_cast<QLineEdit*>(window().focusWidget());
+    ASSERT_TRUE(field);
+    EXPECT_EQ(field->placeholderText(), "Find in events");
+    EXPECT_TRUE(field->isVisible());
+}
+
 TEST_F(ReadingThePaper, TheSearchSaysWhenItFindsNothing) {
     QTest::keyClicks(find<QLineEdit>("welcomeSearch"), "xyzzy");
     EXPECT_TRUE(label("welcomeSentence").starts_with("Nothing found."));
