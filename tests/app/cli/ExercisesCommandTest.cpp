@@ -135,7 +135,8 @@ TEST_F(ExercisesCommand, ASheetHasItsTitleAndPointsAndOnlyItsKeyTheSeed) {
     for (const char* files : {"@sheet.pdf --key @key.md", "@quiz.xml"})
         ASSERT_EQ(call(line + files).status, 0);
     ASSERT_EQ(QProcess::execute("pdftotext", {"-htmlmeta", folder.filePath("sheet.pdf")}), 0);
-    for (const char* words : {"Mid*term", "In all: 30 points", "Ousterhout", "Could the servers", "Which servers"})
+    for (const char* words :
+         {"Mid*term", "Student number:", "In all: 30 points", "Ousterhout", "Could the servers", "Which servers"})
         EXPECT_TRUE(textIn("sheet.html").contains(words)) << words;
     EXPECT_TRUE(textIn("key.md").startsWith("# \\<b\\>Mid\\*term") &&
                 textIn("key.md").contains("Edition 2, level 2, seed 8675309"));
