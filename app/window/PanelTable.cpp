@@ -52,7 +52,8 @@ View* leadingToEvents(const PanelHost& host, View* view) {
 template <typename View>
 View* leadingToOrigins(const PanelHost& host, View* view) {
     QObject::connect(view, &View::originWanted, [host](const raft::Variable& variable) {
-        goToOrigin(host.work, host.work.session.events(), variable);
+        // A copy, since the variable belongs to what the view shows, and seeking replaces that.
+        goToOrigin(host.work, host.work.session.events(), raft::Variable(variable));
     });
     return view;
 }

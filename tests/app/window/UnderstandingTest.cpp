@@ -396,6 +396,23 @@ TEST_F(UnderstandingTest, ARuleOfFigure2GoesToTheNextTimeThatItActs) {
     EXPECT_NE(std::find(lit.begin(), lit.end(), raft::Rule::leaders4), lit.end());
 }
 
+TEST_F(UnderstandingTest, AValueOfFigure2LeadsToTheEventThatWroteIt) {
+    playCommands();
+    openPanel(Qt::Key_4, "rulesPanel");
+    RulePageView& page = find<RulesPanel>("rules")->page();
+    // Once the page is at rest, it is rebuilt while the click is still being handled.
+    waitForRefresh();
+    waitForRefresh();
+    const scene::HitShape* currentTerm = page.picture().hitShape({Subject::value, 0, 0, 0});
+    ASSERT_TRUE(currentTerm);
+
+    clickOn(page, *currentTerm);
+
+    const raft::Event written = session().timeline().event(session().events() - 1);
+    EXPECT_TRUE(std::any_of(written.changes.begin(), written.changes.end(),
+                            [](const raft::Change& change) { return change.field == raft::Field::currentTerm; }));
+}
+
 TEST_F(UnderstandingTest, TheKeysGoFromRuleToRuleAndEnterChoosesOne) {
     playCommands();
     session().seek(0);
