@@ -122,9 +122,7 @@ QWidget* joinWhy(const PanelHost& host, const QList<QWidget*>& views) {
     });
     QObject::connect(&host.view, &ViewState::selectionChanged, inspector, showFields);
     showFields();
-    SentenceView& sentence = host.window.sentence();
-    all->findChild<WhyPanel*>()->setSentenceShownElsewhere(
-        sentence, [&sentence] { return sentence.isVisible() && sentence.isWhole(); });
+    all->findChild<WhyPanel*>()->setSentenceShownElsewhere(host.window.sentence());
     return all;
 }
 

@@ -412,6 +412,20 @@ TEST_F(PanelsTest, WhyHasTheSentenceOnlyWhileItDoesNotFitUnderTheStage) {
     }
 }
 
+TEST_F(PanelsTest, WhyHasTheSentenceWhileACaptionTakesItsPlace) {
+    window().resize(2400, 900);
+    chooseFromStage(serverId(1), {"Trigger election timeout"});
+    const auto* sentence = find<QLabel>("whySentence");
+    waitForRefresh();
+    ASSERT_FALSE(sentence->isVisible());
+
+    window().view().setSteps({{session().timeline().branch(), session().events(), "An election begins"}});
+    EXPECT_TRUE(tests::eventually([sentence] { return sentence->isVisible(); }));
+
+    window().view().setSteps({});
+    EXPECT_TRUE(tests::eventually([sentence] { return !sentence->isVisible(); }));
+}
+
 TEST_F(PanelsTest, ALinkInWhyGoesToTheCauseByKey) {
     electLeader();
     while (!find<QLabel>("whyLinks")->isVisible() || !find<QLabel>("whyLinks")->text().contains("href")) {

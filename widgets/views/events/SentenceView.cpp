@@ -106,6 +106,7 @@ void SentenceView::refresh() {
     texts_ = std::move(texts);
     setText(QString::fromStdString(scene::beforeSentence(texts_.caption, texts_.sentence, pictureWords())));
     update();
+    emit textChanged();
 }
 
 scene::FootStyle SentenceView::style() const {

@@ -51,6 +51,7 @@ public:
 
 signals:
     void ruleWanted();
+    void textChanged();
     void newsChanged(const QString& news);
 
 protected:

@@ -14,6 +14,7 @@
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/JoinedText.h"
 #include "widgets/text/TimeWords.h"
+#include "widgets/views/events/SentenceView.h"
 #include "widgets/views/reasons/Link.h"
 
 #include <QLabel>
@@ -75,11 +76,17 @@ QString WhyPanel::text() const {
     return more_->isHidden() ? sentence_->text() : sentence_->text() + QLatin1Char('\n') + more_->text();
 }
 
-void WhyPanel::setSentenceShownElsewhere(QWidget& other, std::function<bool()> isElsewhere) {
-    isSentenceElsewhere_ = std::move(isElsewhere);
-    new EventHandler(*this, other, QEvent::Resize, [this](QEvent& /*event*/) {
-        if (sentence_->isHidden() != isSentenceElsewhere_())
+void WhyPanel::setSentenceShownElsewhere(SentenceView& other) {
+    isSentenceElsewhere_ = [&other] { return other.isVisible() && other.isWhole(); };
+    const auto follow = [this] {
+        // While the user scrubs, this panel stays at an earlier moment on purpose.
+        if (shownEvents_ == session_.events() && sentence_->isHidden() != isSentenceElsewhere_())
             updater_->ask();
+    };
+    // The other view may be refreshed after this one, or alone.
+    connect(&other, &SentenceView::textChanged, this, follow);
+    new EventHandler(*this, other, QEvent::Resize, [follow](QEvent& /*event*/) {
+        follow();
         return false;
     });
 }
@@ -151,6 +158,7 @@ void WhyPanel::answerChosen() {
 }
 
 void WhyPanel::refresh() {
+    shownEvents_ = session_.events();
     answerChosen();
     if (session_.events() == 0) {
         showBeginning();

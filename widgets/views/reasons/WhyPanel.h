@@ -19,6 +19,7 @@ class QLabel;
 /// Explains what happened last, and why.
 namespace raftarium {
 
+class SentenceView;
 class ThrottledUpdate;
 
 /// Explains the last played event: a sentence, its rules, what changed, what caused it and what it led to.
@@ -32,9 +33,8 @@ public:
 
     /// The visible sentences, for the clipboard.
     [[nodiscard]] QString text() const;
-    /// Sets a function that returns whether the event's own sentence is shown in another view, so that it need not be
-    /// repeated. It is asked again whenever that view is resized.
-    void setSentenceShownElsewhere(QWidget& other, std::function<bool()> isElsewhere);
+    /// Leaves out the event's own sentence while this other view shows all of it.
+    void setSentenceShownElsewhere(SentenceView& other);
     /// What the answer about the selection leaves open, since it describes only the present: whether the entry will be
     /// committed, or who could lead.
     [[nodiscard]] std::optional<raft::explore::FutureQuestion> openQuestion() const;
@@ -70,6 +70,7 @@ private:
     void layOutNow();
 
     std::function<bool()> isSentenceElsewhere_ = [] { return false; };
+    raft::EventIndex shownEvents_ = 0;
     const Session& session_;
     const Player& player_;
     scene::EventBook& book_;
