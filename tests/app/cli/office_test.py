@@ -137,7 +137,9 @@ class OfficeTest(unittest.TestCase):
         impress = self.enterContext(subprocess.Popen([*self.office, "--show", "a.pptx"], cwd=self.folder, start_new_session=True,
                                                      env=os.environ | {"SAL_USE_VCLPLUGIN": "gtk3"}))
         self.addCleanup(os.killpg, impress.pid, signal.SIGKILL)
-        window = self.call("timeout", str(devices.PATIENCE), "xdotool", "search", "--sync", "--onlyvisible", "--name", "Presenting")
+        # With --sync, xdotool would give up when a window closes while it searches.
+        search = "until xdotool search --onlyvisible --name Presenting; do sleep 0.5; done"
+        window = self.call("timeout", str(devices.PATIENCE), "sh", "-c", search)
         seen = []
 
         def watch_until(condition):
