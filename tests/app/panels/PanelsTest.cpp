@@ -412,6 +412,23 @@ TEST_F(PanelsTest, WhyHasTheSentenceOnlyWhileItDoesNotFitUnderTheStage) {
     }
 }
 
+TEST_F(PanelsTest, WhyHasTheSentenceOnceLargerTextNoLongerFitsUnderTheStage) {
+    window().resize(1270, 900);
+    waitForRefresh();
+    window().panels().bringUp("whyPanel");
+    chooseFromStage(serverId(1), {"Trigger election timeout"});
+    activate();
+    const auto* sentence = find<QLabel>("whySentence");
+    waitForRefresh();
+    ASSERT_FALSE(sentence->isVisible());
+
+    for (int larger = 0; larger < 6 && window().sentence().isWhole(); ++larger)
+        key(Qt::Key_Equal, Qt::ControlModifier);
+
+    ASSERT_FALSE(window().sentence().isWhole());
+    EXPECT_TRUE(tests::eventually([sentence] { return sentence->isVisible(); }));
+}
+
 TEST_F(PanelsTest, WhyHasTheSentenceWhileACaptionTakesItsPlace) {
     window().resize(2400, 900);
     chooseFromStage(serverId(1), {"Trigger election timeout"});
