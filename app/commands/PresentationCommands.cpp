@@ -113,7 +113,7 @@ void PresentationCommands::askCaption() {
     const raft::Bookmark* last = session_.timeline().tree().bookmarkAt(session_.timeline().moment());
     raft::Bookmark here = last && last->events == session_.events() ? *last : raft::Bookmark();
     if (const raft::Screen* screen = lecture_.screen(); screen && screen->hasStep()) {
-        here.caption = raft::captionOf(lecture_.screens().stepOf(*screen));
+        here.caption = raft::captionOf(lecture_.screens(), *screen);
         here.notes = screen->notes;
     }
     auto* dialog = new CaptionDialog(QString::fromStdString(here.caption), QString::fromStdString(here.notes), window_);
@@ -123,7 +123,7 @@ void PresentationCommands::askCaption() {
         if (!lecture_.editor() || lessons_.guide())
             session_.setBookmark(dialog->caption(), dialog->notes());
         else if (lecture_.screen())
-            lecture_.editor()->setStep(*lecture_.screen(), caption, dialog->notes().toStdString());
+            lecture_.editor()->setStep(lecture_.screens(), *lecture_.screen(), caption, dialog->notes().toStdString());
         else
             lecture_.editor()->setStep(caption, dialog->notes().toStdString());
     });

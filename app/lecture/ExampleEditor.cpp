@@ -2,6 +2,7 @@
 #include "app/lecture/ExampleEditor.h"
 
 #include "raftcore/lesson/LectureEdits.h"
+#include "widgets/lessons/QuestionForm.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QJsonDocument>
@@ -165,16 +166,21 @@ void ExampleEditor::setStep(const std::string& caption, const std::string& notes
     });
 }
 
-void ExampleEditor::setStep(const raft::Screen& screen, const std::string& caption, const std::string& notes) {
+void ExampleEditor::setStep(const raft::Screens& screens, const raft::Screen& screen, const std::string& caption,
+                            const std::string& notes) {
     if (!screen.hasStep())
         return setStep(caption, notes);
-    type([&, position = screen.step] {
-        raft::Lesson changed = lesson();
-        raft::LessonStep& step = changed.parts.front().steps[position];
+    raft::Lesson changed = lesson();
+    raft::LessonStep& step = changed.parts.front().steps[screen.step];
+    if (screen.kind != raft::Screen::Kind::answer) {
         raft::setCaption(step, caption);
-        step.notes = notes;
-        change(std::move(changed), QT_TRANSLATE_NOOP("text", "changing a step"));
-    });
+    } else if (caption != raft::captionOf(screens, screen)) {
+        const bool isBlank = QString::fromStdString(caption).trimmed().isEmpty();
+        raft::setReason(step.questions[screen.question], screens.answerOf(screen).right,
+                        isBlank ? QuestionForm::defaultReason() : caption);
+    }
+    step.notes = notes;
+    type([&] { change(std::move(changed), QT_TRANSLATE_NOOP("text", "changing a step")); });
 }
 
 void ExampleEditor::remove(const raft::Screen& screen) {

@@ -26,8 +26,10 @@ public:
 
     /// Changes the step at the present moment, or adds one. In a what-if, it sets a bookmark.
     void setStep(const std::string& caption, const std::string& notes);
-    /// The same for the screen that is shown. An answer has the caption and the notes of its question.
-    void setStep(const raft::Screen& screen, const std::string& caption, const std::string& notes);
+    /// The same for the screen that is shown. The caption of an answer is its reason; its notes are those of its
+    /// question.
+    void setStep(const raft::Screens& screens, const raft::Screen& screen, const std::string& caption,
+                 const std::string& notes);
     /// Removes a step, or only the question of this screen.
     void remove(const raft::Screen& screen);
     /// Adds a question at the present moment, or replaces that of a screen. Returns why it does not work; empty if it

@@ -169,7 +169,7 @@ void StepEditor::showTexts() {
     if (isText)
         caption = raft::linesOf(screen->slide);
     else if (screen && screen->hasStep())
-        caption = raft::captionOf(player_.screens().stepOf(*screen));
+        caption = raft::captionOf(player_.screens(), *screen);
     else if (const raft::Bookmark* own = bookmarkHere())
         std::tie(caption, notes) = std::tie(own->caption, own->notes);
     if (example && editsExampleNotes())
@@ -210,6 +210,8 @@ void StepEditor::showButtons() {
     QString hint;
     if (!player_.shown())
         hint = tr("The stage shows a run that is not in the lecture. Click an example to edit it.");
+    else if (player_.isWhatIf() && !player_.editor())
+        hint = tr("This what-if is saved only if you keep it as an example.");
     else if (player_.isWhatIf())
         hint = tr("This is a what-if: it is saved, but not presented or handed out.");
     hint_->setText(hint);
@@ -232,7 +234,7 @@ void StepEditor::takeTexts() {
             return;
     }
     if (screen)
-        player_.editor()->setStep(*screen, caption, notes);
+        player_.editor()->setStep(player_.screens(), *screen, caption, notes);
     else
         player_.editor()->setStep(caption, notes);
 }

@@ -39,6 +39,19 @@ void setCaption(LessonStep& step, const std::string& caption) {
     step.text = trimmed(withMarkupOf(partsOf(step).before, caption) + " " + rest);
 }
 
+std::string captionOf(const Screens& screens, const Screen& screen) {
+    if (screen.kind != Screen::Kind::answer)
+        return captionOf(screens.stepOf(screen));
+    const std::vector<Choice>& choices = screens.questionOf(screen).choices;
+    return choices.empty() ? std::string() : withoutMarkup(choices[screens.answerOf(screen).right].text);
+}
+
+void setReason(Question& question, std::size_t right, const std::string& reason) {
+    Choice& choice = question.choices.empty() ? question.choices.emplace_back() : question.choices[right];
+    if (reason != withoutMarkup(choice.text))
+        choice.text = trimmed(withMarkupOf(choice.text, reason));
+}
+
 void followChangedRun(LessonPart& part, EventIndex shared, const Timeline& timeline) {
     std::erase_if(part.steps,
                   [shared](const LessonStep& each) { return eventsOf(each.moment) + (each.action ? 1 : 0) > shared; });

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/lesson/Lecture.h"
+#include "raftcore/lesson/Screens.h"
 
 // What a teacher changes in the steps and slides of a lecture. All texts that go in and out here are plain.
 
@@ -13,6 +13,10 @@ LessonStep& stepAt(LessonPart& part, EventIndex events);
 /// What a step says before it asks for an action or sets a goal.
 std::string captionOf(const LessonStep& step);
 void setCaption(LessonStep& step, const std::string& caption);
+/// The caption of a screen's step. An answer shows its reason instead.
+std::string captionOf(const Screens& screens, const Screen& screen);
+/// Says why the choice at `right` is the answer. A file cannot hold an empty reason.
+void setReason(Question& question, std::size_t right, const std::string& reason);
 
 /// Lets steps follow a run that differs from theirs after `shared` events. Later steps and answers go, and the
 /// bookmarks of the new main branch take their place.

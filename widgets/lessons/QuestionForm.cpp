@@ -134,6 +134,8 @@ void QuestionForm::clear() {
     question_->setModified(false);
 }
 
+std::string QuestionForm::defaultReason() { return tr("This is what the run shows.").toStdString(); }
+
 raft::Question QuestionForm::question(raft::EventIndex now) const {
     const int position = about_->findText(about_->currentText());
     raft::Question question = original_.value_or(raft::Question());
@@ -145,7 +147,7 @@ raft::Question QuestionForm::question(raft::EventIndex now) const {
     if (original_ && position == 0)
         return question;
     QString value = position < 0 ? about_->currentText() : about_->itemData(position).toString();
-    const std::string reason = tr("This is what the run shows.").toStdString();
+    const std::string reason = defaultReason();
     if (position >= 0 && value.contains(QLatin1String("=="))) {
         question.kind = raft::QuestionKind::answers;
         question.value.clear();

@@ -16,6 +16,9 @@ class QuestionForm : public QWidget {
     Q_OBJECT
 
 public:
+    /// What an answer says if its author gives no reason.
+    static std::string defaultReason();
+
     /// With `takesExpressions`, the author can type any subject.
     explicit QuestionForm(bool takesExpressions);
 

@@ -438,6 +438,48 @@ TEST_F(Teaching, AQuestionIsAddedAndCorrectedInThePanel) {
     EXPECT_TRUE(page.find("Who wins?") != std::string::npos && page.find("xyzzy") == std::string::npos);
 }
 
+TEST_F(Teaching, WhatIsTypedAtAnAnswerIsNotShownWithItsQuestion) {
+    addFigure8();
+    talk().goTo(3);
+    press("addLectureQuestion");
+    ask(0, "Its last term is later.");
+    const scene::SlideText asked = talk().text();
+    talk().goTo(4);
+    EXPECT_EQ(find<QPlainTextEdit>("stepCaption")->toPlainText(), "Its last term is later.");
+
+    typeInto("stepCaption", "S5 has *won*.");
+    saveAndReopen();
+
+    talk().goTo(3);
+    EXPECT_EQ(talk().text(), asked);
+    talk().goTo(4);
+    EXPECT_EQ(raft::withoutMarkup(talk().text().back().text), "S5 has *won*.");
+}
+
+TEST_F(Teaching, AnAnswerWhoseReasonWasDeletedCanBeSaved) {
+    addFigure8();
+    talk().goTo(3);
+    press("addLectureQuestion");
+    ask(0, "Its last term is later.");
+    talk().goTo(4);
+
+    typeInto("stepCaption", " ");
+    saveAndReopen();
+
+    talk().goTo(4);
+    EXPECT_EQ(talk().text().back().text, "This is what the run shows.");
+}
+
+TEST_F(Teaching, AWhatIfOnATextSlideSaysThatItIsNotSaved) {
+    chooseFromBar("File", {"New lecture"});
+    ASSERT_TRUE(session().act(raft::action::Stop{1}));
+    waitForRefresh();
+
+    EXPECT_TRUE(find<QLabel>("stepHint")->text().contains("saved only if you keep it"));
+    press("keepExample");
+    EXPECT_EQ(lecture().count(), 2);
+}
+
 TEST_F(Teaching, StepsStayOnTheTimelineAfterAQuestion) {
     addFigure8();
     talk().goTo(3);
