@@ -5424,8 +5424,8 @@ Szenario: %3
         <translation>Die Replikation des Logs</translation>
     </message>
     <message>
-        <source>The leader sends its entries to all, and commits what a majority holds. A check in every message finds logs that differ.</source>
-        <translation>Der Leader schickt seine Einträge an alle und committet, was eine Mehrheit hat. Eine Prüfung in jeder Nachricht findet abweichende Logs.</translation>
+        <source>The leader sends its entries to all. It commits one of its own term once a majority holds it. A check in every message finds logs that differ.</source>
+        <translation>Der Leader schickt seine Einträge an alle. Einen aus seinem eigenen Term committet er, sobald eine Mehrheit ihn hat. Eine Prüfung in jeder Nachricht findet abweichende Logs.</translation>
     </message>
     <message>
         <source>The leader appends, sends, commits, applies and answers</source>
@@ -5576,8 +5576,8 @@ Szenario: %3
         <translation>Warum nicht das längste Log wählen?</translation>
     </message>
     <message>
-        <source>An old leader that is cut off can collect many entries, and lack those that were committed meanwhile.</source>
-        <translation>Ein abgeschnittener alter Leader kann viele Einträge sammeln, und ihm fehlen die inzwischen committeten.</translation>
+        <source>An old leader that is cut off can collect many entries, and lack those that were committed meanwhile. This run breaks the rule, and elects it.</source>
+        <translation>Ein abgeschnittener alter Leader kann viele Einträge sammeln, und ihm fehlen die inzwischen committeten. Dieser Lauf bricht die Regel und wählt ihn.</translation>
     </message>
     <message>
         <source>Does a new leader fetch missing entries from followers?</source>
@@ -11252,6 +11252,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Bühne zeigt einen Lauf, der nicht in der Vorlesung ist. Klicke auf ein Beispiel, um es zu bearbeiten.</translation>
     </message>
     <message>
+        <source>This what-if is saved only if you keep it as an example.</source>
+        <translation>Dieses „Was wäre, wenn“ wird nur gespeichert, wenn du es als Beispiel behältst.</translation>
+    </message>
+    <message>
         <source>This is a what-if: it is saved, but not presented or handed out.</source>
         <translation>Das ist ein „Was wäre, wenn“: Es wird gespeichert, aber weder gezeigt noch verteilt.</translation>
     </message>
@@ -14652,8 +14656,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>x=3 ist committet: S2 und S3 haben es. S1 hat ein längeres Log, alles aus Term 1</translation>
     </message>
     <message>
-        <source>S1 leads term 4, and lacks the committed entries at index 2 and 3</source>
-        <translation>S1 ist Leader in Term 4, und ihm fehlen die committeten Einträge an Index 2 und 3</translation>
+        <source>S1 leads term 4, and has overwritten the committed entries at index 2 and 3</source>
+        <translation>S1 ist Leader in Term 4 und hat die committeten Einträge an Index 2 und 3 überschrieben</translation>
     </message>
     <message>
         <source>S1 has executed it: k1 is 1. Its answer is lost</source>

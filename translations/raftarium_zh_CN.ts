@@ -5417,8 +5417,8 @@ Scenario: %3
         <translation>日志复制</translation>
     </message>
     <message>
-        <source>The leader sends its entries to all, and commits what a majority holds. A check in every message finds logs that differ.</source>
-        <translation>领导者把条目发给所有人，并提交多数派持有的内容。每条消息中的检查能发现不一致的日志。</translation>
+        <source>The leader sends its entries to all. It commits one of its own term once a majority holds it. A check in every message finds logs that differ.</source>
+        <translation>领导者把条目发给所有人。本任期的条目一旦被多数派持有，它就提交。每条消息中的检查能发现不一致的日志。</translation>
     </message>
     <message>
         <source>The leader appends, sends, commits, applies and answers</source>
@@ -5569,8 +5569,8 @@ Scenario: %3
         <translation>为什么不选日志最长的？</translation>
     </message>
     <message>
-        <source>An old leader that is cut off can collect many entries, and lack those that were committed meanwhile.</source>
-        <translation>被隔离的旧领导者可能积累很多条目，却缺少其间已提交的那些。</translation>
+        <source>An old leader that is cut off can collect many entries, and lack those that were committed meanwhile. This run breaks the rule, and elects it.</source>
+        <translation>被隔离的旧领导者可能积累很多条目，却缺少其间已提交的那些。本次推演违反规则，选出了它。</translation>
     </message>
     <message>
         <source>Does a new leader fetch missing entries from followers?</source>
@@ -11230,6 +11230,10 @@ Click to go to the event that wrote it.</source>
         <translation>舞台上的运行不在讲义中。点击一个示例即可编辑。</translation>
     </message>
     <message>
+        <source>This what-if is saved only if you keep it as an example.</source>
+        <translation>这个假设只有保留为示例才会被保存。</translation>
+    </message>
+    <message>
         <source>This is a what-if: it is saved, but not presented or handed out.</source>
         <translation>这是一个假设：它会被保存，但不会演示或分发。</translation>
     </message>
@@ -12442,8 +12446,8 @@ Click to go to the event that wrote it.</source>
         <translation>x=3 已提交：S2 和 S3 持有它。S1 的日志更长，但全属于任期 1</translation>
     </message>
     <message>
-        <source>S1 leads term 4, and lacks the committed entries at index 2 and 3</source>
-        <translation>S1 是任期 4 的领导者，却缺少索引 2 和 3 处已提交的条目</translation>
+        <source>S1 leads term 4, and has overwritten the committed entries at index 2 and 3</source>
+        <translation>S1 是任期 4 的领导者，已覆盖索引 2 和 3 处已提交的条目</translation>
     </message>
     <message>
         <source>Rule off: the length of a log does not count</source>

@@ -206,4 +206,11 @@ TEST_F(Chinese, AnyPartOfATitleIsFoundBeforeOneOfAText) {
     EXPECT_TRUE(shippedSearch().find("今天天气很好").empty());
 }
 
+TEST_F(Chinese, DoubtsAboutOldEntriesLeadToTheirSection) {
+    for (const char* doubt : {"新leader为什么不能直接提交以前任期的日志", "为什么不能提交先前任期的日志"}) {
+        const raft::LibraryEntry& first = *shippedSearch().find(doubt).at(0).entry;
+        EXPECT_EQ(first.section, "5.4.2") << doubt << " gives " << first.title;
+    }
+}
+
 } // namespace raftarium
