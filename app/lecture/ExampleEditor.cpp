@@ -115,8 +115,9 @@ void ExampleEditor::followFork(raft::BranchId from) {
     const auto& actions = timeline.history(from).actions();
     const bool hasLaterActions = !actions.empty() && actions.back().event + 1 >= session_.events();
     session_.continueEdit([made](raft::Timeline& run) { run.editor().makeMain(made); });
-    // The old future stays as a what-if, unless it was only time passing.
-    if (!hasLaterActions)
+    // The old future stays as a what-if, unless it was only time passing. A run can have captions that no step shows.
+    const bool hasLaterCaptions = std::ranges::count(timeline.tree().bookmarks(), made, &raft::Bookmark::branch) > 0;
+    if (!hasLaterActions && !hasLaterCaptions)
         session_.continueEdit([made](raft::Timeline& run) { static_cast<void>(run.editor().remove(made)); });
     emit session_.statusMessage(tr("The example goes on from here. Add a step to show that."));
 }

@@ -517,6 +517,25 @@ TEST_F(Teaching, AnExampleWithAQuestionCanBeContinued) {
     EXPECT_TRUE(host(2).stopped);
 }
 
+TEST_F(Teaching, ContinuingAnExampleKeepsTheCaptionsAfterItsLastStep) {
+    window().files().open(QString(tests::dataFolder()) + "/lectures/by-hand.md");
+    const auto& examples = lecture().lecture().examples;
+    const auto election =
+        std::ranges::find(examples, "The first election", [](const raft::Example& each) { return each.run.title; });
+    ASSERT_NE(election, examples.end());
+    const int position = static_cast<int>(election - examples.begin());
+    talk().show(position, {1000});
+
+    session().act(raft::action::Stop{2});
+    saveAndReopen();
+
+    talk().show(position);
+    EXPECT_EQ(steps(), "A second run.|What-if: branch 1");
+    EXPECT_EQ(std::ranges::count(session().timeline().tree().bookmarks(), "S2 and S3 have heard from S1, and follow it",
+                                 &raft::Bookmark::caption),
+              1);
+}
+
 TEST_F(Teaching, ATextSlideHasATitlePointsAndAPicture) {
     QImage red(40, 30, QImage::Format_RGB32);
     red.fill(Qt::red);
