@@ -161,6 +161,10 @@ bool Promises::isUndone(raft::BranchId branch) const {
     const raft::Edit* undone = session_->timeline().undoStack().redoable();
     const auto* act = undone ? std::get_if<raft::edit::Act>(undone) : nullptr;
     const auto* start = undone ? std::get_if<raft::edit::StartBranch>(undone) : nullptr;
+    // An action that continues an example makes its branch the main one, and undo takes back both at once.
+    if (act && branch == raft::kMainBranch && document_->isExample() &&
+        std::ranges::count(before_.at(branch).actions, act->placed) > 0)
+        return true;
     return (act && act->branch == branch) || (start && start->branch == branch);
 }
 
