@@ -2,6 +2,7 @@
 #include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
 #include "raftcore/simulation/actions/ServerActions.h"
+#include "tests/Places.h"
 #include "tests/support/window/WindowFixture.h"
 #include "widgets/explore/MomentQuestions.h"
 #include "widgets/export/Export.h"
