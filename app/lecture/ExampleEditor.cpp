@@ -21,7 +21,8 @@ ExampleEditor::ExampleEditor(LectureDocument& lecture, int position, Document& d
     , stored_(session.timeline().undoStack().revision())
     , original_(lecture.at(position))
     , originalRevision_(stored_)
-    , originalView_(presentView()) {
+    , originalView_(presentView())
+    , originalRecording_(recordingWithoutView()) {
     steps_->lesson = original_.lesson;
     steps_->actions = session.timeline().history(raft::kMainBranch).actions();
     for (const raft::BranchInfo& branch : session.timeline().tree().branches()) {
@@ -41,6 +42,12 @@ void ExampleEditor::setLocked(bool isLocked) {
 /// With its layout, even if that is the usual one.
 QJsonObject ExampleEditor::presentView() const {
     return QJsonDocument::fromJson(document_.view(R"({"layout": ""})")).object();
+}
+
+raft::Scenario ExampleEditor::recordingWithoutView() const {
+    raft::Scenario recording = document_.recording();
+    recording.view.clear();
+    return recording;
 }
 
 void ExampleEditor::storeView() {
@@ -78,7 +85,10 @@ void ExampleEditor::store() {
         return;
     raft::Example changed = example();
     const bool isOriginal = stored_ == originalRevision_;
-    changed.run = isOriginal ? original_.run : document_.recording();
+    changed.run = recordingWithoutView();
+    // If only steps or questions were edited, the run stays as its author wrote it.
+    if (isOriginal || changed.run == originalRecording_)
+        changed.run = original_.run;
     changed.run.view = example().run.view;
     changed.lesson = lesson();
     changed.whatIfs.clear();

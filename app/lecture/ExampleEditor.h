@@ -54,6 +54,7 @@ private:
     [[nodiscard]] const raft::Example& example() const { return lecture_.at(position_); }
     [[nodiscard]] raft::Lesson lesson() const;
     [[nodiscard]] QJsonObject presentView() const;
+    [[nodiscard]] raft::Scenario recordingWithoutView() const;
     void followFork(raft::BranchId from);
     void store();
     void change(raft::Lesson lesson, const raft::Text& what);
@@ -71,10 +72,11 @@ private:
     std::uint64_t stored_;
     /// The revision and the moment after the last letter that was typed.
     std::pair<std::uint64_t, raft::Moment> typed_;
-    /// The example as it was shown, with the revision and the view at that time.
+    /// The example as it was shown, with the revision, the view and the recording at that time.
     raft::Example original_;
     std::uint64_t originalRevision_;
     QJsonObject originalView_;
+    raft::Scenario originalRecording_;
 };
 
 } // namespace raftarium

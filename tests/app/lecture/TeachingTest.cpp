@@ -537,6 +537,36 @@ TEST_F(Teaching, ContinuingAnExampleKeepsTheCaptionsAfterItsLastStep) {
               1);
 }
 
+TEST_F(Teaching, EditingACaptionLeavesTheRunAsItWasWritten) {
+    const auto withCaption = [](const std::string& caption) {
+        return "# Week 3\n\n## An election\n\nScenario **`first-election`** (seed 7)\n\n1. `{\"events\":4}` [S1] " +
+               caption + "\n\n## Figure 8\n\nScenario **`figure-8`** (seed 7)\n";
+    };
+    ASSERT_TRUE(raft::saveFile(path.toStdString(), withCaption("Old words.")));
+    window().files().open(path);
+
+    typeInto("stepCaption", "New words.");
+    saveAndReopen();
+
+    EXPECT_EQ(raft::loadFile(path.toStdString()).value(), withCaption("New words."));
+}
+
+TEST_F(Teaching, AFirstQuestionLeavesTheRunAsItWasWritten) {
+    ASSERT_TRUE(raft::saveFile(path.toStdString(), "# Week 3\n\n## An example\n\nScenario **`figure-8`** (seed 7)\n"));
+    window().files().open(path);
+    const raft::Scenario written = lecture().at(0).run;
+    talk().goTo(3);
+    press("addLectureQuestion");
+    ask(0, "Its last term is later.");
+    const std::string asked = steps();
+    ASSERT_NE(asked.find("Question"), std::string::npos);
+
+    saveAndReopen();
+
+    EXPECT_EQ(steps(), asked);
+    EXPECT_TRUE(lecture().at(0).run.branches == written.branches);
+}
+
 TEST_F(Teaching, ATextSlideHasATitlePointsAndAPicture) {
     QImage red(40, 30, QImage::Format_RGB32);
     red.fill(Qt::red);
