@@ -253,6 +253,16 @@ TEST_F(LogsTest, AnEmptyTableSaysWhatToDo) {
     EXPECT_NE(allTexts(table()).find("|S3|"), std::string::npos);
 }
 
+TEST_F(LogsTest, TheTableIsDrawnWhileItShrinksToNothing) {
+    elect(1);
+    for (int i = 0; i < 30; ++i)
+        submit("set x 1");
+    settle();
+    submit("set y 2");
+
+    expectDrawnAtAnySize([this](Size size) { return table({37, 20}, size); });
+}
+
 TEST_F(LogsTest, PicturesKeepTheRulesAtEverySizeAndScroll) {
     elect(1);
     for (int i = 0; i < 30; ++i)

@@ -131,6 +131,13 @@ TEST_F(OverTimeTest, AFilterLeavesOnlyWhatContainsAllItsWords) {
     EXPECT_TRUE(read({{0, 900'000}, false, "installsnapshot"}).arrows.empty());
 }
 
+TEST_F(OverTimeTest, TheDiagramIsDrawnWhileItShrinksToNothing) {
+    play();
+    const SpaceTimeFrame shown = read({{0, 900'000}});
+
+    expectDrawnAtAnySize([&](Size size) { return spaceTime(shown, canvas(size)); });
+}
+
 TEST_F(OverTimeTest, InCausalOrderIdleStretchesTakeNoRoom) {
     play();
     ViewOptions options;

@@ -47,6 +47,14 @@ protected:
 
     Canvas canvas(Size size = {968, 480}) const { return {size, theme, measure, words}; }
     Picture draw(Size size = {968, 480}) const { return stage(frame, canvas(size)); }
+    /// A window that shrinks can leave a view any size. The sanitizers check the bounds that are computed from it.
+    static void expectDrawnAtAnySize(const auto& drawAt) {
+        const std::vector<double> lengths{640, 160, 60, 25, 7, 2, 0};
+        for (const double width : lengths) {
+            for (const double height : lengths)
+                EXPECT_FALSE(drawAt(Size{width, height}).layers.empty()) << width << " by " << height;
+        }
+    }
     const Layer& layerOf(const Picture& picture, LayerKind kind) const {
         for (const Layer& layer : picture.layers) {
             if (layer.kind == kind)

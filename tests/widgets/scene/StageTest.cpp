@@ -663,4 +663,30 @@ TEST_F(StageTest, AStageTooSmallForAnythingIsStillDrawn) {
     }
 }
 
+TEST_F(StageTest, APlacedServerIsInTheMiddleOfAStageThatIsLowerThanItsDisc) {
+    frame.options.places[2] = {0.25, 0.1};
+
+    const StageLayout places = stageLayout(frame, canvas({400, 10}));
+
+    EXPECT_NEAR(places.find(2)->center.x, 100, 1e-9);
+    EXPECT_NEAR(places.find(2)->center.y, 5, 1e-9);
+}
+
+TEST_F(StageTest, ABusyStageIsDrawnWhileItShrinksToNothing) {
+    begin(configuration(5));
+    elect(1);
+    submit("set x 1");
+    settle();
+    act(raft::action::Partition{{{3, 4}, {1, 2, 5}}});
+    act(raft::action::Timeout{3});
+    submit("set y 2");
+    frame.isStepping = true;
+    frame.options.places[2] = {0.25, 0.1};
+    frame.options.lesson.wantedGroups = {{1, 2}, {3, 4, 5}};
+    for (const Layout kind : {Layout::ring, Layout::rows}) {
+        frame.options.layout = kind;
+        expectDrawnAtAnySize([this](Size size) { return draw(size); });
+    }
+}
+
 } // namespace scene

@@ -190,6 +190,10 @@ TEST_F(TimelineStripTest, PicturesKeepTheRulesAtEverySize) {
     }
 }
 
+TEST_F(TimelineStripTest, TheStripIsDrawnWhileItShrinksToNothing) {
+    expectDrawnAtAnySize([this](Size size) { return strip(size); });
+}
+
 TEST_F(TimelineStripTest, EveryPartHasWords) {
     EXPECT_EQ(describe(line, bookmarkId(0, 0), words), "bookmark: look here");
     EXPECT_EQ(describe(line, troubleId(0, 0), words), "S3 is not running, from 720 to 1000 ms");

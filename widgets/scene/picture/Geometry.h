@@ -117,8 +117,11 @@ struct Rect {
         return {l, t, std::max(0.0, std::min(right(), other.right()) - l),
                 std::max(0.0, std::min(bottom(), other.bottom()) - t)};
     }
-    /// The point of the rectangle closest to `p`.
-    Point nearest(Point p) const { return {std::clamp(p.x, x, right()), std::clamp(p.y, y, bottom())}; }
+    /// The point of the rectangle closest to `p`. Of a width or height that has shrunk below zero, the middle is left.
+    [[nodiscard]] Point nearest(Point p) const {
+        return {width < 0 ? center().x : std::clamp(p.x, x, right()),
+                height < 0 ? center().y : std::clamp(p.y, y, bottom())};
+    }
 
     friend bool operator==(const Rect&, const Rect&) = default;
 };
