@@ -75,8 +75,7 @@ MainWindow::~MainWindow() {
     for (Panel* panel : panels_->panels())
         panel->hide();
     hide();
-    // Parts that still hold playback release it when they are deleted. Disconnect first, so that parts already deleted
-    // get no signals.
+    // Deleting a part can change what it shares. Disconnect first, so that half deleted parts get no signals.
     QObjectList parts = findChildren<QObject*>();
     parts += this;
     const std::initializer_list<const QObject*> shared{&work_.session,    &work_.player,       &work_.view,

@@ -160,14 +160,18 @@ void Player::hold(QObject* holder) {
     if (holders_.contains(holder))
         return;
     holders_.insert(holder);
-    connect(holder, &QObject::destroyed, this, &Player::release);
+    connect(holder, &QObject::destroyed, this, [this, holder] {
+        holders_.remove(holder);
+        // The holder's parent may be half destroyed and still connected to us, so the signal has to wait.
+        QMetaObject::invokeMethod(this, &Player::runClock, Qt::QueuedConnection);
+    });
     runClock();
 }
 
 void Player::release(QObject* holder) {
     if (!holders_.remove(holder))
         return;
-    disconnect(holder, &QObject::destroyed, this, &Player::release);
+    disconnect(holder, &QObject::destroyed, this, nullptr);
     runClock();
 }
 

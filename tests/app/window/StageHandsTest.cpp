@@ -157,6 +157,21 @@ TEST_F(StageHandsTest, AContextMenuHoldsPlaybackAndThenResumesIt) {
     EXPECT_TRUE(tests::eventually([&] { return cluster().now() > held; }));
 }
 
+/// For example, a stage of a comparison that ends while its hover card is open.
+TEST_F(StageHandsTest, AViewThatIsDeletedWhileItHoldsPlaybackGetsNoSignalAndPlaybackResumes) {
+    key(Qt::Key_Space);
+    auto closing = std::make_unique<QWidget>();
+    window().player().hold(new QWidget(closing.get()));
+    const raft::Time held = cluster().now();
+    bool wasCalled = false;
+    QObject::connect(&window().player(), &Player::stateChanged, closing.get(), [&wasCalled] { wasCalled = true; });
+
+    closing.reset();
+
+    EXPECT_FALSE(wasCalled);
+    EXPECT_TRUE(tests::eventually([&] { return cluster().now() > held; }));
+}
+
 TEST_F(StageHandsTest, ADoubleClickOnAServerShowsItsFields) {
     QTest::mouseDClick(&stage(), Qt::LeftButton, {}, middleOf(serverId(3)));
 
