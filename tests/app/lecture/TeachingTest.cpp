@@ -334,6 +334,21 @@ TEST_F(Teaching, UndoTakesBackACaptionAndThenTheAction) {
     EXPECT_NE(steps().find("S1 is back"), std::string::npos);
 }
 
+TEST_F(Teaching, ARedoneCaptionCanBeUndoneAgain) {
+    addFigure8();
+    talk().goTo(1);
+    const std::string before = steps();
+    typeInto("stepCaption", "Other words");
+    stage().setFocus();
+    key(Qt::Key_Z, Qt::ControlModifier);
+    key(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
+    ASSERT_NE(steps().find("Other words"), std::string::npos);
+
+    key(Qt::Key_Z, Qt::ControlModifier);
+
+    EXPECT_EQ(steps(), before);
+}
+
 TEST_F(Teaching, AWhatIfCanBeKeptAsAnEnding) {
     addFigure8();
     talk().goTo(1);

@@ -154,6 +154,8 @@ void Promises::compare() {
         }
     }
     before_ = std::move(now);
+    const auto* next = std::get_if<raft::edit::Mark>(timeline.undoStack().redoable());
+    replacedByRedo_ = next ? next->before : std::nullopt;
 }
 
 /// Whether undo has just reverted the actions in a branch, or the whole branch.
@@ -195,6 +197,11 @@ bool Promises::canComeBack(const raft::Bookmark& bookmark) const {
     // The letters that were typed into a lecture's step are undone together, and only the first is next to be redone.
     const auto* firstLetter = std::get_if<raft::edit::Mark>(timeline.undoStack().redoable());
     if (document_->isExample() && firstLetter && firstLetter->after && firstLetter->after->events == bookmark.events)
+        return true;
+    // They are redone together, too, and only the last is next to be undone.
+    const auto* lastLetter = std::get_if<raft::edit::Mark>(timeline.undoStack().undoable());
+    if (replacedByRedo_ && isIt(*replacedByRedo_) && lastLetter && lastLetter->before &&
+        lastLetter->before->events == bookmark.events)
         return true;
     const auto& all = timeline.tree().bookmarks();
     return std::any_of(all.begin(), all.end(), isIt) || isIn(timeline.undoStack().undoable()) ||
