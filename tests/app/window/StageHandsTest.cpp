@@ -158,7 +158,7 @@ TEST_F(StageHandsTest, AContextMenuHoldsPlaybackAndThenResumesIt) {
 }
 
 /// For example, a stage of a comparison that ends while its hover card is open.
-TEST_F(StageHandsTest, AViewThatIsDeletedWhileItHoldsPlaybackGetsNoSignalAndPlaybackResumes) {
+TEST_F(StageHandsTest, ADeletedViewReleasesPlaybackAndGetsNoSignal) {
     key(Qt::Key_Space);
     auto closing = std::make_unique<QWidget>();
     window().player().hold(new QWidget(closing.get()));
