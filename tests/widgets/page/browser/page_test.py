@@ -149,14 +149,20 @@ class PageTest(BrowserTest):
             const done = arguments[0];
             const lesson = document.getElementById("lesson");
             const press = key => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+            // A key during playback would jump ahead, and the run has to arrive by itself. It plays while it wants frames.
+            const request = requestAnimationFrame;
+            let frames = 0;
+            window.requestAnimationFrame = draw => { ++frames; return request(time => { --frames; draw(time); }); };
             const timer = setInterval(() => {
-              if (!lesson.querySelector(".outcome")) return press("PageDown");
-              clearInterval(timer);
+              if (frames === 0) press("PageDown");
             }, 700);
             new MutationObserver((_, observer) => {
               if (!lesson.querySelector(".outcome")) return;
               observer.disconnect();
               clearInterval(timer);
+              // However busy the machine is, these keys come at once.
+              const arrival = performance.now();
+              performance.now = () => arrival;
               const before = lesson.textContent;
               press("Enter");
               press("PageDown");
@@ -164,6 +170,7 @@ class PageTest(BrowserTest):
               [...lesson.querySelectorAll("button")].find(each => each.textContent === "Next").click();
               setTimeout(() => {
                 const isSkipped = lesson.textContent !== before;
+                delete performance.now;
                 setTimeout(() => { press("Enter"); done([isSkipped, lesson.textContent !== before]); }, 700);
               }, 50);
             }).observe(lesson, { childList: true });""")
