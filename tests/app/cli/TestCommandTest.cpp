@@ -59,9 +59,8 @@ TEST_P(ChangedLab, GetsItsVerdict) {
     const ProcessResult ran =
         run(QStringList{"test", "--json", "--junit", lab.path("out.xml"), lab.path("src")} + part);
     const QJsonObject result = resultOf(ran);
-    SCOPED_TRACE((ran.errors + QJsonDocument(QJsonArray{result["findings"], result["remarks"], result["unchecked"]})
-                                   .toJson(QJsonDocument::Compact))
-                     .toStdString());
+    const QJsonArray reasons{result["findings"], result["remarks"], result["unchecked"], result["gaveUp"]};
+    SCOPED_TRACE((ran.errors + QJsonDocument(reasons).toJson(QJsonDocument::Compact)).toStdString());
     const bool fails = wanted["rule"].isString() || wanted["text"].isString();
     EXPECT_EQ(ran.status, fails ? 1 : 0);
     EXPECT_EQ(failuresIn(contentOf(lab.path("out.xml"))), result["failed"].toArray().size());
