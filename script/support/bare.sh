@@ -16,7 +16,7 @@
 # own_mounts ARGUMENTS…: starts the script once more with mounts of its own, and ends with its status. They end with the
 # last process in them, whatever ends that: nothing is ever removed through one, and none is left behind.
 own_mounts() {
-    local script inner status=0
+    local script inner root_lock status=0
     root=$PWD/build/$(basename "$0")
     [[ ${RAFTARIUM_OWN_MOUNTS-} != "$root" ]] || return 0
     if [[ $(id -u) != 0 ]] || ! command -v debootstrap >/dev/null || ! unshare --mount true 2>/dev/null; then
@@ -24,6 +24,10 @@ own_mounts() {
         exit 77
     fi
     script=$(cd "$caller_folder" && realpath "$0")
+    # All releases use the same folder, so a second run would remove the root of the first.
+    mkdir -p build
+    exec {root_lock}>"$root.lock"
+    flock --nonblock "$root_lock" || fail "another run is using $root; wait until it has ended"
     rm -rf "$root"
     RAFTARIUM_OWN_MOUNTS=$root unshare --mount --pid --ipc --fork --kill-child "$script" "$@" &
     inner=$!
