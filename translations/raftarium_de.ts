@@ -7394,6 +7394,10 @@ Szenario: %3
         <source>This key works only on the stage. Press Esc to go there.</source>
         <translation>Diese Taste wirkt nur von der Bühne aus auf den Cluster. Esc führt dorthin.</translation>
     </message>
+    <message>
+        <source>That has to wait until Esc ends the presentation.</source>
+        <translation>Das geht erst, wenn Esc die Präsentation beendet hat.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ComparisonView</name>
@@ -8975,6 +8979,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>play/pause</source>
         <translation>Start/Pause</translation>
     </message>
+    <message>
+        <source>one event</source>
+        <translation>ein Ereignis</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::KeysDialog</name>
@@ -9065,16 +9073,27 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Eine Textfolie</translation>
     </message>
     <message>
-        <source>Another program has changed %1. You have unsaved changes, so it is not read again.</source>
-        <translation>Ein anderes Programm hat %1 geändert. Du hast ungespeicherte Änderungen, darum wird die Datei nicht neu gelesen.</translation>
-    </message>
-    <message>
         <source>Another program has changed %1, so it was read again.</source>
         <translation>Ein anderes Programm hat %1 geändert, darum wurde die Datei neu gelesen.</translation>
     </message>
     <message>
         <source>Export…</source>
         <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Another program has changed %1, but it was not read again.</source>
+        <translation>Ein anderes Programm hat %1 geändert, aber die Datei wurde nicht neu gelesen.</translation>
+    </message>
+    <message>
+        <source>Another program has changed %1. The lecture now has those changes and yours.</source>
+        <translation>Ein anderes Programm hat %1 geändert. Die Vorlesung enthält jetzt diese Änderungen und deine.</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LectureDocument</name>
+    <message>
+        <source>The version from which your changes were made is no longer known.</source>
+        <translation>Der Stand, von dem deine Änderungen ausgingen, ist nicht mehr bekannt.</translation>
     </message>
 </context>
 <context>
@@ -10324,6 +10343,25 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
 </context>
 <context>
+    <name>raftarium::NoticeBar</name>
+    <message>
+        <source>Confirm</source>
+        <translation>Bestätigen</translation>
+    </message>
+    <message>
+        <source>Adds that line to the file when you save it</source>
+        <translation>Fügt diese Zeile beim Speichern in die Datei ein</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Next (%1 of %2)</source>
+        <translation>Weiter (%1 von %2)</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::OwnServerPanel</name>
     <message>
         <source>Variables</source>
@@ -10545,20 +10583,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1, %2 min</translation>
     </message>
     <message>
-        <source>Black screen (.)</source>
-        <translation>Bildschirm schwarz (.)</translation>
-    </message>
-    <message>
         <source>Future hidden (K)</source>
         <translation>Zukunft verborgen (K)</translation>
     </message>
     <message>
         <source>Show your notes</source>
         <translation>Eigene Notizen zeigen</translation>
-    </message>
-    <message>
-        <source>There are no notes for this moment. B adds some.</source>
-        <translation>Für diesen Moment gibt es keine Notizen. B fügt welche hinzu.</translation>
     </message>
     <message>
         <source>Bookmarks</source>
@@ -10583,6 +10613,30 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 · next:</source>
         <translation>%1 · als Nächstes:</translation>
+    </message>
+    <message>
+        <source>Black screen, in a presentation</source>
+        <translation>Schwarzer Bildschirm, in einer Präsentation</translation>
+    </message>
+    <message>
+        <source>Next or previous screen of a presented lecture</source>
+        <translation>Nächste oder vorige Folie einer präsentierten Vorlesung</translation>
+    </message>
+    <message>
+        <source>One event, in a presentation</source>
+        <translation>Ein Ereignis, in einer Präsentation</translation>
+    </message>
+    <message>
+        <source>There are no notes for this moment.</source>
+        <translation>Zu diesem Moment gibt es keine Notizen.</translation>
+    </message>
+    <message>
+        <source>A text slide has no captions. Keep the what-if as an example first.</source>
+        <translation>Eine Textfolie hat keine Bildtexte. Behalte das „Was wäre, wenn“ zuerst als Beispiel.</translation>
+    </message>
+    <message>
+        <source>Black screen (B)</source>
+        <translation>Schwarzer Bildschirm (B)</translation>
     </message>
 </context>
 <context>
@@ -11278,6 +11332,26 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Pictures (%1)</source>
         <translation>Bilder (%1)</translation>
+    </message>
+    <message>
+        <source>Keep this run</source>
+        <translation>Diesen Lauf behalten</translation>
+    </message>
+    <message>
+        <source>A picture cannot be read, so it is left out.</source>
+        <translation>Ein Bild lässt sich nicht lesen und wird darum weggelassen.</translation>
+    </message>
+    <message>
+        <source>The letters are too small for a class. Make two slides of it.</source>
+        <translation>Die Schrift ist zu klein für einen Hörsaal. Mach zwei Folien daraus.</translation>
+    </message>
+    <message>
+        <source>The class will not see this.</source>
+        <translation>Das Publikum wird das nicht sehen.</translation>
+    </message>
+    <message>
+        <source>Are its captions still true?</source>
+        <translation>Stimmen seine Texte noch?</translation>
     </message>
 </context>
 <context>
@@ -27009,10 +27083,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>dieser Schritt hat kein Szenario</translation>
     </message>
     <message>
-        <source>The text in line %1 belongs to no step, so it is not shown.</source>
-        <translation>Der Text in Zeile %1 gehört zu keinem Schritt und wird deshalb nicht gezeigt.</translation>
-    </message>
-    <message>
         <source>This is neither a run nor a lesson, so it was read as the log of another Raft.</source>
         <translation>Das ist weder ein Lauf noch eine Lektion und wurde deshalb als Log eines anderen Raft gelesen.</translation>
     </message>
@@ -27702,10 +27772,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>erfährt von einem höheren Term</translation>
     </message>
     <message>
-        <source>The picture %1 cannot be read.</source>
-        <translation>Das Bild %1 lässt sich nicht lesen.</translation>
-    </message>
-    <message>
         <source>**Next:**</source>
         <translation>**Als Nächstes:**</translation>
     </message>
@@ -28138,6 +28204,142 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Student number:</source>
         <translation>Matrikelnummer:</translation>
+    </message>
+    <message>
+        <source>this was changed both here and in the file</source>
+        <translation>das wurde hier und auch in der Datei geändert</translation>
+    </message>
+    <message>
+        <source>the order of the examples was changed both here and in the file</source>
+        <translation>die Reihenfolge der Beispiele wurde hier und auch in der Datei geändert</translation>
+    </message>
+    <message>
+        <source>this looks like a speaker&apos;s note, so it is not shown</source>
+        <translation>das sieht wie eine Sprechernotiz aus und wird darum nicht gezeigt</translation>
+    </message>
+    <message>
+        <source>put &gt; at the beginning of its line to see it while you present, or reword it to show it to the class</source>
+        <translation>setze &gt; an den Anfang der Zeile, um sie beim Präsentieren zu sehen, oder formuliere sie um, damit das Publikum sie sieht</translation>
+    </message>
+    <message>
+        <source>a newer program wrote this file, so some of it may be misread</source>
+        <translation>ein neueres Programm hat diese Datei geschrieben, darum wird vielleicht manches falsch gelesen</translation>
+    </message>
+    <message>
+        <source>version 1.0.0 left this out, but now it is a part of its step</source>
+        <translation>Version 1.0.0 ließ das weg, aber jetzt gehört es zu seinem Schritt</translation>
+    </message>
+    <message>
+        <source>make it a quotation to keep it private, or add the line %1 to confirm it</source>
+        <translation>mach ein Zitat daraus, damit es privat bleibt, oder bestätige es mit der Zeile %1</translation>
+    </message>
+    <message>
+        <source>version 1.0.0 read the steps in this comment, but now they are hidden</source>
+        <translation>Version 1.0.0 las die Schritte in diesem Kommentar, aber jetzt sind sie verborgen</translation>
+    </message>
+    <message>
+        <source>remove the comment&apos;s signs to show them, or add the line %1 to confirm it</source>
+        <translation>entferne die Kommentarzeichen, um sie zu zeigen, oder bestätige es mit der Zeile %1</translation>
+    </message>
+    <message>
+        <source>this code or comment does not end, so it is not shown</source>
+        <translation>dieser Code oder Kommentar endet nicht und wird darum nicht gezeigt</translation>
+    </message>
+    <message>
+        <source>a lesson does not show this</source>
+        <translation>eine Lektion zeigt das nicht</translation>
+    </message>
+    <message>
+        <source>to show it on a slide, make the file a lecture with the line %1</source>
+        <translation>damit es auf einer Folie steht, mach die Datei mit der Zeile %1 zu einer Vorlesung</translation>
+    </message>
+    <message>
+        <source>this is not shown</source>
+        <translation>das wird nicht gezeigt</translation>
+    </message>
+    <message>
+        <source>text is shown only before or after the steps, and only if it is Markdown without HTML</source>
+        <translation>Text wird nur vor oder nach den Schritten gezeigt, und nur als Markdown ohne HTML</translation>
+    </message>
+    <message>
+        <source>version 1.0.0 kept this text out of all exports, but now it is a slide</source>
+        <translation>Version 1.0.0 hielt diesen Text aus allen Exporten heraus, aber jetzt ist er eine Folie</translation>
+    </message>
+    <message>
+        <source>make it a quotation to keep it private, or add the line %1 to confirm the slide</source>
+        <translation>mach ein Zitat daraus, damit er privat bleibt, oder bestätige die Folie mit der Zeile %1</translation>
+    </message>
+    <message>
+        <source>version 1.0.0 showed this quotation, but now it is a private note</source>
+        <translation>Version 1.0.0 zeigte dieses Zitat, aber jetzt ist es eine private Notiz</translation>
+    </message>
+    <message>
+        <source>remove its &gt; to show it, or add the line %1 to confirm the note</source>
+        <translation>entferne das &gt;, um es zu zeigen, oder bestätige die Notiz mit der Zeile %1</translation>
+    </message>
+    <message>
+        <source>a formula is shown as it is typed</source>
+        <translation>eine Formel wird so gezeigt, wie sie getippt ist</translation>
+    </message>
+    <message>
+        <source>write it with signs such as ⌊n/2⌋, or as a picture</source>
+        <translation>schreibe sie mit Zeichen wie ⌊n/2⌋ oder als Bild</translation>
+    </message>
+    <message>
+        <source>a line of dashes does not begin a new slide</source>
+        <translation>eine Zeile aus Strichen beginnt keine neue Folie</translation>
+    </message>
+    <message>
+        <source>write a heading with ## for that</source>
+        <translation>schreibe dafür eine Überschrift mit ##</translation>
+    </message>
+    <message>
+        <source>allowed: an object of branches and their numbers of events</source>
+        <translation>erlaubt: ein Objekt aus Zweigen und der Zahl ihrer Ereignisse</translation>
+    </message>
+    <message>
+        <source>this run was changed after its steps were written</source>
+        <translation>dieser Lauf wurde geändert, nachdem seine Schritte geschrieben waren</translation>
+    </message>
+    <message>
+        <source>this file holds a lesson or a lecture</source>
+        <translation>diese Datei enthält eine Lektion oder eine Vorlesung</translation>
+    </message>
+    <message>
+        <source>the lesson or lecture uses this file</source>
+        <translation>die Lektion oder Vorlesung verwendet diese Datei</translation>
+    </message>
+    <message>
+        <source>a slide of “%1” has so much text that its letters are too small to read</source>
+        <translation>eine Folie von „%1“ hat so viel Text, dass die Schrift zu klein zum Lesen ist</translation>
+    </message>
+    <message>
+        <source>shorten it, or make two slides of it</source>
+        <translation>kürze sie, oder mach zwei Folien daraus</translation>
+    </message>
+    <message>
+        <source>the picture %1 is left out, because addresses are not opened</source>
+        <translation>das Bild %1 wird weggelassen, weil Adressen nicht geöffnet werden</translation>
+    </message>
+    <message>
+        <source>save it beside the lecture, and name that file</source>
+        <translation>speichere es neben der Vorlesung, und nenne diese Datei</translation>
+    </message>
+    <message>
+        <source>the picture %1 cannot be read, so it is left out</source>
+        <translation>das Bild %1 lässt sich nicht lesen und wird darum weggelassen</translation>
+    </message>
+    <message>
+        <source>the picture %1 is outside the lecture&apos;s folder, and exports will show it</source>
+        <translation>das Bild %1 liegt außerhalb des Ordners der Vorlesung, und Exporte werden es zeigen</translation>
+    </message>
+    <message>
+        <source>look at its steps in the window, and click “Keep this run”</source>
+        <translation>sieh dir seine Schritte im Fenster an, und klicke auf „Diesen Lauf behalten“</translation>
+    </message>
+    <message>
+        <source>it is left out of presentations and exports</source>
+        <translation>das wird in Präsentationen und Exporten weggelassen</translation>
     </message>
 </context>
 </TS>

@@ -7384,6 +7384,10 @@ Scenario: %3
         <source>There is no server %1.</source>
         <translation>没有服务器 %1。</translation>
     </message>
+    <message>
+        <source>That has to wait until Esc ends the presentation.</source>
+        <translation>这要等到按 Esc 结束演示之后。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ComparisonView</name>
@@ -8959,6 +8963,10 @@ Click to go to the event that wrote it.</source>
         <source>play/pause</source>
         <translation>播放/暂停</translation>
     </message>
+    <message>
+        <source>one event</source>
+        <translation>单个事件</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::KeysDialog</name>
@@ -9049,16 +9057,27 @@ Click to go to the event that wrote it.</source>
         <translation>文字幻灯片</translation>
     </message>
     <message>
-        <source>Another program has changed %1. You have unsaved changes, so it is not read again.</source>
-        <translation>另一个程序修改了 %1。你有未保存的修改，所以没有重新读取。</translation>
-    </message>
-    <message>
         <source>Another program has changed %1, so it was read again.</source>
         <translation>另一个程序修改了 %1，已重新读取。</translation>
     </message>
     <message>
         <source>Export…</source>
         <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Another program has changed %1, but it was not read again.</source>
+        <translation>另一个程序修改了 %1，但没有重新读取。</translation>
+    </message>
+    <message>
+        <source>Another program has changed %1. The lecture now has those changes and yours.</source>
+        <translation>另一个程序修改了 %1。讲义现在同时包含这些修改和你的修改。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LectureDocument</name>
+    <message>
+        <source>The version from which your changes were made is no longer known.</source>
+        <translation>你的修改所基于的版本已无从得知。</translation>
     </message>
 </context>
 <context>
@@ -10304,6 +10323,25 @@ Click to go to the event that wrote it.</source>
     </message>
 </context>
 <context>
+    <name>raftarium::NoticeBar</name>
+    <message>
+        <source>Confirm</source>
+        <translation>确认</translation>
+    </message>
+    <message>
+        <source>Adds that line to the file when you save it</source>
+        <translation>保存时把这一行加入文件</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Next (%1 of %2)</source>
+        <translation>下一条（第 %1 条，共 %2 条）</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::OwnServerPanel</name>
     <message>
         <source>All servers</source>
@@ -10496,10 +10534,6 @@ Click to go to the event that wrote it.</source>
         <translation>显示你的备注</translation>
     </message>
     <message>
-        <source>There are no notes for this moment. B adds some.</source>
-        <translation>此刻没有备注。按 B 添加。</translation>
-    </message>
-    <message>
         <source>There is no bookmark at this moment.</source>
         <translation>此刻没有书签。</translation>
     </message>
@@ -10518,10 +10552,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Next (Page Down): %1</source>
         <translation>下一条（Page Down）：%1</translation>
-    </message>
-    <message>
-        <source>Black screen (.)</source>
-        <translation>黑屏（.）</translation>
     </message>
     <message>
         <source>Future hidden (K)</source>
@@ -10563,6 +10593,30 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 · next:</source>
         <translation>%1 · 下一屏：</translation>
+    </message>
+    <message>
+        <source>Black screen, in a presentation</source>
+        <translation>演示时黑屏</translation>
+    </message>
+    <message>
+        <source>Next or previous screen of a presented lecture</source>
+        <translation>演示讲义时的下一屏或上一屏</translation>
+    </message>
+    <message>
+        <source>One event, in a presentation</source>
+        <translation>演示时的单个事件</translation>
+    </message>
+    <message>
+        <source>There are no notes for this moment.</source>
+        <translation>此刻没有备注。</translation>
+    </message>
+    <message>
+        <source>A text slide has no captions. Keep the what-if as an example first.</source>
+        <translation>文字幻灯片没有字幕。请先把这个假设保留为示例。</translation>
+    </message>
+    <message>
+        <source>Black screen (B)</source>
+        <translation>黑屏（B）</translation>
     </message>
 </context>
 <context>
@@ -11256,6 +11310,26 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Pictures (%1)</source>
         <translation>图片 (%1)</translation>
+    </message>
+    <message>
+        <source>Keep this run</source>
+        <translation>保留此运行</translation>
+    </message>
+    <message>
+        <source>A picture cannot be read, so it is left out.</source>
+        <translation>有一张图片无法读取，因此被略去。</translation>
+    </message>
+    <message>
+        <source>The letters are too small for a class. Make two slides of it.</source>
+        <translation>字太小，听众看不清。请拆成两张幻灯片。</translation>
+    </message>
+    <message>
+        <source>The class will not see this.</source>
+        <translation>听众不会看到这一项。</translation>
+    </message>
+    <message>
+        <source>Are its captions still true?</source>
+        <translation>它的字幕还正确吗？</translation>
     </message>
 </context>
 <context>
@@ -26979,10 +27053,6 @@ Click to go to the event that wrote it.</source>
         <translation>这个步骤没有场景</translation>
     </message>
     <message>
-        <source>The text in line %1 belongs to no step, so it is not shown.</source>
-        <translation>第 %1 行的文字不属于任何步骤，因此不会显示。</translation>
-    </message>
-    <message>
         <source>This is neither a run nor a lesson, so it was read as the log of another Raft.</source>
         <translation>这既不是运行也不是课程，因此被当作其他 Raft 的日志读取。</translation>
     </message>
@@ -27672,10 +27742,6 @@ Click to go to the event that wrote it.</source>
         <translation>得知更高的任期</translation>
     </message>
     <message>
-        <source>The picture %1 cannot be read.</source>
-        <translation>无法读取图片 %1。</translation>
-    </message>
-    <message>
         <source>**Next:**</source>
         <translation>**接下来：**</translation>
     </message>
@@ -28108,6 +28174,142 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Student number:</source>
         <translation>学号：</translation>
+    </message>
+    <message>
+        <source>this was changed both here and in the file</source>
+        <translation>此处和文件中都修改了它</translation>
+    </message>
+    <message>
+        <source>the order of the examples was changed both here and in the file</source>
+        <translation>此处和文件中都修改了示例的顺序</translation>
+    </message>
+    <message>
+        <source>this looks like a speaker&apos;s note, so it is not shown</source>
+        <translation>这看起来是演讲者备注，因此不显示</translation>
+    </message>
+    <message>
+        <source>put &gt; at the beginning of its line to see it while you present, or reword it to show it to the class</source>
+        <translation>在行首加上 &gt; 即可在演示时看到它；若要给听众看，请换一种写法</translation>
+    </message>
+    <message>
+        <source>a newer program wrote this file, so some of it may be misread</source>
+        <translation>这个文件由较新的程序写成，部分内容可能被误读</translation>
+    </message>
+    <message>
+        <source>version 1.0.0 left this out, but now it is a part of its step</source>
+        <translation>版本 1.0.0 会略去这段文字，而现在它是所在步骤的一部分</translation>
+    </message>
+    <message>
+        <source>make it a quotation to keep it private, or add the line %1 to confirm it</source>
+        <translation>把它写成引用即可保持私密，或加入 %1 这一行以确认</translation>
+    </message>
+    <message>
+        <source>version 1.0.0 read the steps in this comment, but now they are hidden</source>
+        <translation>版本 1.0.0 会读取这条注释中的步骤，而现在它们被隐藏了</translation>
+    </message>
+    <message>
+        <source>remove the comment&apos;s signs to show them, or add the line %1 to confirm it</source>
+        <translation>去掉注释符号即可显示它们，或加入 %1 这一行以确认</translation>
+    </message>
+    <message>
+        <source>this code or comment does not end, so it is not shown</source>
+        <translation>这段代码或注释没有结束，因此不显示</translation>
+    </message>
+    <message>
+        <source>a lesson does not show this</source>
+        <translation>课程不显示这些内容</translation>
+    </message>
+    <message>
+        <source>to show it on a slide, make the file a lecture with the line %1</source>
+        <translation>若要显示在幻灯片上，请加入 %1 这一行，使文件成为讲义</translation>
+    </message>
+    <message>
+        <source>this is not shown</source>
+        <translation>这些内容不会显示</translation>
+    </message>
+    <message>
+        <source>text is shown only before or after the steps, and only if it is Markdown without HTML</source>
+        <translation>只有位于步骤之前或之后、且不含 HTML 的 Markdown 文字才会显示</translation>
+    </message>
+    <message>
+        <source>version 1.0.0 kept this text out of all exports, but now it is a slide</source>
+        <translation>版本 1.0.0 不会导出这段文字，而现在它是一张幻灯片</translation>
+    </message>
+    <message>
+        <source>make it a quotation to keep it private, or add the line %1 to confirm the slide</source>
+        <translation>把它写成引用即可保持私密，或加入 %1 这一行以确认这张幻灯片</translation>
+    </message>
+    <message>
+        <source>version 1.0.0 showed this quotation, but now it is a private note</source>
+        <translation>版本 1.0.0 会显示这段引用，而现在它是私密备注</translation>
+    </message>
+    <message>
+        <source>remove its &gt; to show it, or add the line %1 to confirm the note</source>
+        <translation>去掉 &gt; 即可显示它，或加入 %1 这一行以确认这条备注</translation>
+    </message>
+    <message>
+        <source>a formula is shown as it is typed</source>
+        <translation>公式会按输入的原样显示</translation>
+    </message>
+    <message>
+        <source>write it with signs such as ⌊n/2⌋, or as a picture</source>
+        <translation>请用 ⌊n/2⌋ 这样的符号书写，或改用图片</translation>
+    </message>
+    <message>
+        <source>a line of dashes does not begin a new slide</source>
+        <translation>一行短横线不会开始新的幻灯片</translation>
+    </message>
+    <message>
+        <source>write a heading with ## for that</source>
+        <translation>请改用以 ## 开头的标题</translation>
+    </message>
+    <message>
+        <source>allowed: an object of branches and their numbers of events</source>
+        <translation>允许：由分支及其事件数组成的对象</translation>
+    </message>
+    <message>
+        <source>this run was changed after its steps were written</source>
+        <translation>这个运行在其步骤写好之后被修改过</translation>
+    </message>
+    <message>
+        <source>this file holds a lesson or a lecture</source>
+        <translation>这个文件包含课程或讲义</translation>
+    </message>
+    <message>
+        <source>the lesson or lecture uses this file</source>
+        <translation>课程或讲义用到了这个文件</translation>
+    </message>
+    <message>
+        <source>a slide of “%1” has so much text that its letters are too small to read</source>
+        <translation>“%1”的一张幻灯片文字太多，字小得无法阅读</translation>
+    </message>
+    <message>
+        <source>shorten it, or make two slides of it</source>
+        <translation>请缩短它，或拆成两张幻灯片</translation>
+    </message>
+    <message>
+        <source>the picture %1 is left out, because addresses are not opened</source>
+        <translation>图片 %1 被略去，因为程序不会打开网址</translation>
+    </message>
+    <message>
+        <source>save it beside the lecture, and name that file</source>
+        <translation>请把它保存在讲义旁边，并写上该文件名</translation>
+    </message>
+    <message>
+        <source>the picture %1 cannot be read, so it is left out</source>
+        <translation>图片 %1 无法读取，因此被略去</translation>
+    </message>
+    <message>
+        <source>the picture %1 is outside the lecture&apos;s folder, and exports will show it</source>
+        <translation>图片 %1 不在讲义的文件夹内，导出的文件会显示它</translation>
+    </message>
+    <message>
+        <source>look at its steps in the window, and click “Keep this run”</source>
+        <translation>请在窗口中检查它的步骤，然后点击“保留此运行”</translation>
+    </message>
+    <message>
+        <source>it is left out of presentations and exports</source>
+        <translation>演示和导出时会略去它</translation>
     </message>
 </context>
 </TS>

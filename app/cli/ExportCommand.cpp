@@ -8,12 +8,14 @@
 #include "app/system/Startup.h"
 #include "app/system/Terminal.h"
 #include "app/theme/Translations.h"
+#include "raftcore/files/lessons/LineAccount.h"
 #include "widgets/export/BrowserProgram.h"
 #include "widgets/export/Export.h"
 #include "widgets/export/SiteFile.h"
 #include "widgets/export/VideoFile.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/shipped/Shipped.h"
+#include "widgets/text/FileNames.h"
 #include "widgets/text/Languages.h"
 
 #include <QApplication>
@@ -308,6 +310,26 @@ static ExportSubject subjectIn(FileContent content) {
     return std::move(content.lessons.front());
 }
 
+/// People include the pages of slides by their numbers.
+static std::vector<raft::FileNotice> noticesAboutOrder(const QString& file) {
+    const auto opened = raft::openFile(systemName(file));
+    raft::LessonFile read = raft::readLessonFile(opened ? opened->text : "").value_or(raft::LessonFile());
+    read.notices.clear();
+    for (const raft::Lesson& lesson : read.lessons) {
+        for (const raft::LessonPart& part : lesson.parts) {
+            for (const raft::LessonStep& step : part.steps) {
+                if (step.questions.size() > 1)
+                    raft::addUpgradeNotice(read, {step.line, step.line},
+                                           "the slides of version 1.0.0 answered each question of a step at once, but "
+                                           "now all are asked first",
+                                           "give each question a step of its own for the old order, or add the line %1 "
+                                           "to confirm the new one");
+            }
+        }
+    }
+    return read.notices;
+}
+
 int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
     // Lessons are read in the language of the export.
     const auto application = applicationFor(arguments.language, argc, argv);
@@ -328,7 +350,11 @@ int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
     // The texts of shipped scenarios are translated into all languages.
     if (content->run && !arguments.language.isEmpty())
         translate(*content->run);
-    const auto written = exportTo(subjectIn(std::move(*content)), arguments.settings, arguments.path, goesOn);
+    const bool hasLessons = !content->run;
+    ExportSubject subject = subjectIn(std::move(*content));
+    if (hasLessons && format != nullptr && showsSlides(subject, arguments.settings, arguments.path))
+        printNotices(file, noticesAboutOrder(file));
+    const auto written = exportTo(std::move(subject), arguments.settings, arguments.path, goesOn);
     if (written && format && format->kind == ExportKind::deck && arguments.settings.hasClips && !canEncode())
         std::fprintf(stderr, "raftarium: %s\n", qUtf8Printable(whyNoClips()));
     if (!written && written.error().where.find("/actions") != std::string::npos)

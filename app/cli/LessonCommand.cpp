@@ -69,17 +69,34 @@ void showGoal(const raft::LessonPart& part, const raft::LessonStep& step, raft::
     printJson(line);
 }
 
+/// Scripts get the texts with their Markdown, as in version 1.0.0. Where a formatter has joined lines, the typed ones
+/// cannot be told apart, and the texts stay as they are shown.
+void takeTypedTexts(std::vector<raft::PlayedLesson>& lessons, std::vector<raft::Lesson> typed) {
+    const auto withoutTexts = [](raft::Lesson lesson) {
+        raft::forEachText(lesson, [](std::string& text) { text.clear(); });
+        return lesson;
+    };
+    for (std::size_t i = 0; i < std::min(lessons.size(), typed.size()); ++i) {
+        if (withoutTexts(typed[i]) == withoutTexts(lessons[i].lesson))
+            lessons[i].lesson = std::move(typed[i]);
+    }
+}
+
 } // namespace
 
 int showLesson(const LessonArguments& arguments) {
     const auto file = openInput(arguments.file);
     if (!file)
         return printErrors(arguments.file, file.error());
-    const LessonsInFile found = playLessons(arguments.file, file->text);
+    LessonsInFile found = playLessons(arguments.file, file->text);
+    if (shippedInPlaceOf(arguments.file).isEmpty())
+        printNotices(arguments.file, raft::readLessonFile(file->text).value_or(raft::LessonFile()).notices);
     if (!found.problems.empty()) {
         printErrors(arguments.file, found.problems);
         return found.isReadable ? 1 : 2;
     }
+    if (arguments.json)
+        takeTypedTexts(found.lessons, raft::readLessonsAsTyped(file->text).value_or(std::vector<raft::Lesson>()));
     for (const raft::PlayedLesson& played : found.lessons) {
         for (std::size_t part = 0; part < played.parts.size(); ++part) {
             const raft::LessonPart& written = played.lesson.parts[part];

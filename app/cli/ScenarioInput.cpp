@@ -7,7 +7,7 @@
 #include "raftcore/files/PlainText.h"
 #include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/files/lessons/LessonFile.h"
-#include "widgets/paint/TextSlidePainter.h"
+#include "widgets/lessons/LectureNotices.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/FileNames.h"
 
@@ -31,8 +31,6 @@ tl::expected<raft::OpenedFile, Problems> openInput(const QString& file) {
     if (opened && opened->logged)
         printLine(systemName(file) + ": note: " + raft::kReadAsLog, stderr);
     if (opened && opened->kind == raft::FileKind::lessons) {
-        for (const std::size_t line : raft::readLessonFile(opened->text).value_or(raft::LessonFile()).unshown)
-            printLine(systemName(file) + ": warning: " + raft::unshownText(line).english(), stderr);
         for (const QString& scenario : scenariosReadAsGbk(opened->text, QFileInfo(file).absolutePath()))
             printLine(systemName(scenario) + ": warning: " + raft::kReadAsGbk, stderr);
     }
@@ -65,6 +63,18 @@ std::optional<std::string> branchIn(const raft::Scenario& scenario, const std::s
     return {};
 }
 
+/// The steps of a run that was corrected by hand need not all fit: the lecture is still of use without those.
+static Problems errorsOfLecture(const std::vector<raft::PlayedLesson>& lessons) {
+    Problems errors;
+    for (const raft::PlayedLesson& lesson : lessons) {
+        for (const raft::PlayedPart& part : lesson.parts) {
+            if (part.state != raft::PlayedPart::State::changed)
+                errors.insert(errors.end(), part.problems.begin(), part.problems.end());
+        }
+    }
+    return errors;
+}
+
 tl::expected<FileContent, Problems> loadContent(const QString& file) {
     const auto found = openInput(file);
     if (!found)
@@ -72,16 +82,29 @@ tl::expected<FileContent, Problems> loadContent(const QString& file) {
     if (found->kind == raft::FileKind::run)
         return found->run().map([](raft::Scenario&& run) { return FileContent{std::move(run)}; });
     LessonsInFile read = playLessons(file, found->text);
-    if (!read.problems.empty())
-        return tl::unexpected(std::move(read.problems));
+    const raft::LessonFile parsed = raft::readLessonFile(found->text).value_or(raft::LessonFile());
+    const bool isLecture = parsed.kind == raft::LessonFileKind::lecture;
+    if (Problems errors = isLecture ? errorsOfLecture(read.lessons) : read.problems; !errors.empty()) {
+        printNotices(file, parsed.notices);
+        return tl::unexpected(std::move(errors));
+    }
     FileContent content{{}, std::move(read.lessons)};
-    if (const QString name = shippedInPlaceOf(file); shippedLectureNames().contains(name)) {
-        content.lecture = shippedLecture(name);
-    } else if (raft::isLecture(found->text)) {
+    const QString shipped = shippedInPlaceOf(file);
+    if (shippedLectureNames().contains(shipped)) {
+        content.lecture = shippedLecture(shipped);
+    } else if (isLecture) {
         content.lecture = raft::lectureOf(found->text, content.lessons);
         content.lecture->folder = QFileInfo(file).absolutePath().toStdString();
     }
+    if (shipped.isEmpty())
+        content.notices = noticesOf(content.lecture ? *content.lecture : raft::lectureOf(found->text, content.lessons));
+    printNotices(file, content.notices);
     return content;
+}
+
+void printNotices(const QString& file, const std::vector<raft::FileNotice>& notices) {
+    for (const raft::FileNotice& notice : notices)
+        printLine(systemName(file) + ": warning: " + notice.asError().message(), stderr);
 }
 
 int printErrors(const QString& file, const Problems& problems) {
@@ -99,11 +122,6 @@ static bool warnOfStarts(const QString& file, const FileContent& content) {
         for (const raft::PlayedPart& part : lesson.parts)
             warnings.insert(raft::warningAboutStart(part.scenario->cluster).english());
     }
-    for (const raft::Example& example : content.lecture ? content.lecture->examples : std::vector<raft::Example>()) {
-        if (example.slide)
-            warnings.insert(
-                TextSlidePainter({}, *example.slide, content.lecture->folder, false).problem().toStdString());
-    }
     warnings.erase("");
     for (const std::string& warning : warnings)
         printLine(systemName(file) + ": warning: " + warning, stderr);
@@ -117,7 +135,9 @@ int checkFiles(const QStringList& files) {
         if (!shippedInPlaceOf(file).isEmpty())
             status = failWith(systemName(file) + ": there is no such file");
         else if (const auto content = loadContent(file))
-            printLine(systemName(file) + (warnOfStarts(file, *content) ? ": valid, with a warning" : ": valid"));
+            printLine(systemName(file) + (warnOfStarts(file, *content) || !content->notices.empty()
+                                              ? ": valid, with a warning"
+                                              : ": valid"));
         else
             status = printErrors(file, content.error());
     }

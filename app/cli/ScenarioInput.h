@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/files/lessons/Notices.h"
 #include "raftcore/lesson/Lecture.h"
 #include "raftcore/lesson/PlayedLesson.h"
 #include "raftcore/loading/OpenFile.h"
@@ -31,8 +32,14 @@ struct FileContent {
     std::vector<raft::PlayedLesson> lessons{};
     /// The same lessons, if there are several or they are a lecture.
     std::optional<raft::Lecture> lecture{};
+    /// What its author should know.
+    std::vector<raft::FileNotice> notices{};
 };
+/// Prints the notices.
 tl::expected<FileContent, Problems> loadContent(const QString& file);
+
+/// Prints each as a warning, after the file name.
+void printNotices(const QString& file, const std::vector<raft::FileNotice>& notices);
 
 /// Prints each error on its own line, after the file name. Returns the exit status for a bad file.
 int printErrors(const QString& file, const Problems& problems);

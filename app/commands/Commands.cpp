@@ -97,6 +97,15 @@ QAction* Commands::stageCommand(const QString& group, const QString& text, const
     return action;
 }
 
+std::function<void()> Commands::unlessClassSees(std::function<void()> run) {
+    return [this, run = std::move(run)] {
+        if (classSeesControls_)
+            emit statusMessage(tr("That has to wait until Esc ends the presentation."));
+        else
+            run();
+    };
+}
+
 QAction* Commands::offer(const QString& text, const QString& name,
                          const std::function<std::optional<raft::Action>()>& make, const QString& whyNone) {
     auto* entry = new QAction(text, this);

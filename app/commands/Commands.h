@@ -50,6 +50,9 @@ public:
     /// and outside lists, so that stray typing changes nothing.
     QAction* stageCommand(const QString& group, const QString& text, const QList<QKeySequence>& keys,
                           std::function<void()> run);
+    /// Lets a command say why it does nothing while a class sees the screen with the controls.
+    [[nodiscard]] std::function<void()> unlessClassSees(std::function<void()> run);
+    void setClassSeesControls(bool sees) { classSeesControls_ = sees; }
     /// Lists a key that a view handles itself.
     void listKey(const QString& group, const QString& keys, const QString& what) { keys_.append({group, keys, what}); }
 
@@ -76,6 +79,7 @@ private:
     Player& player_;
     ViewState& view_;
     bool isPresenting_ = false;
+    bool classSeesControls_ = false;
     QWidget* window_;
     TransportActions transport_;
     /// Commands with keys that need neither Ctrl nor Alt.

@@ -5,7 +5,6 @@
 #include "app/storage/Settings.h"
 #include "raftcore/check/Reachability.h"
 #include "raftcore/files/PlainText.h"
-#include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/loading/LogFiles.h"
 #include "raftcore/loading/OpenFile.h"
@@ -82,27 +81,40 @@ void FileCommands::add(QMenu& menu, const QString& text, const QList<QKeySequenc
     menu.addAction(commands_.command(tr("Files"), text, keys, [this, verb] { (this->*verb)(); }));
 }
 
+void FileCommands::addPrivate(QMenu& menu, const QString& text, const QKeySequence& key,
+                              const std::function<void()>& run) {
+    menu.addAction(commands_.command(tr("Files"), text, {key}, commands_.unlessClassSees(run)));
+}
+
+void FileCommands::save() {
+    FileDocument& document = work_.documentInUse();
+    const auto save = [&] {
+        DocumentDialogs(document, window_).save({}, [this, path = document.path()] { open(path); });
+    };
+    // Without a file, saving begins with a dialog.
+    if (document.path().isEmpty())
+        commands_.unlessClassSees(save)();
+    else
+        save();
+}
+
 void FileCommands::fill(QMenu& menu) {
-    const QString group = tr("Files");
     add(menu, tr("New cluster…"), {QKeySequence::New}, &FileCommands::askNew);
     add(menu, tr("Start from logs…"), {Qt::CTRL | Qt::Key_T}, &FileCommands::logsWanted);
-    add(menu, tr("Open…"), {QKeySequence::Open}, &FileCommands::askOpen);
+    addPrivate(menu, tr("Open…"), QKeySequence::Open, [this] { askOpen(); });
     add(menu, tr("The paper, lessons and scenarios"), {Qt::CTRL | Qt::Key_G}, &FileCommands::welcomeWanted);
     QMenu* recent = menu.addMenu(tr("Open recent"));
     connect(recent, &QMenu::aboutToShow, this, [this, recent] { fillRecent(*recent); });
     menu.addSeparator();
-    menu.addAction(commands_.command(group, tr("Save"), {QKeySequence::Save}, [this] {
-        FileDocument& document = work_.documentInUse();
-        DocumentDialogs(document, window_).save({}, [this, path = document.path()] { open(path); });
-    }));
-    menu.addAction(commands_.command(group, tr("Save as…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S},
-                                     [this] { DocumentDialogs(work_.documentInUse(), window_).saveAs(); }));
+    add(menu, tr("Save"), {QKeySequence::Save}, &FileCommands::save);
+    addPrivate(menu, tr("Save as…"), Qt::CTRL | Qt::SHIFT | Qt::Key_S,
+               [this] { DocumentDialogs(work_.documentInUse(), window_).saveAs(); });
     menu.addSeparator();
-    add(menu, tr("Export…"), {Qt::CTRL | Qt::Key_E}, &FileCommands::askExport);
+    addPrivate(menu, tr("Export…"), Qt::CTRL | Qt::Key_E, [this] { askExport(); });
 }
 
 void FileCommands::fillExports(QMenu& menu) {
-    add(menu, tr("Export again"), {Qt::CTRL | Qt::SHIFT | Qt::Key_E}, &FileCommands::exportAgain);
+    addPrivate(menu, tr("Export again"), Qt::CTRL | Qt::SHIFT | Qt::Key_E, [this] { exportAgain(); });
     add(menu, tr("Export everything as a web page…"), {}, &FileCommands::askExportAll);
 }
 
@@ -206,12 +218,13 @@ void FileCommands::openFiles(const QStringList& paths, const std::optional<raft:
         emit labWanted(paths.constFirst());
         return;
     }
-    const auto read = readWithProgress([&](const raft::GoOn& keepReading) {
+    const auto opened = readWithProgress([&](const raft::GoOn& keepReading) {
         return raft::openFiles(systemNames(paths), logWording(), keepReading, mapping);
     });
-    if (!read)
+    if (!opened)
         return;
-    const raft::Expected<raft::OpenedFile>& file = *read;
+    emit noticesFound({}, {});
+    const raft::Expected<raft::OpenedFile>& file = *opened;
     const QString& path = paths.constFirst();
     if (!file && !isExplained && raft::saysNothing(file.error()))
         return explainLines(paths);
@@ -221,12 +234,13 @@ void FileCommands::openFiles(const QStringList& paths, const std::optional<raft:
     };
     if (file && file->kind == raft::FileKind::lessons) {
         remember(path);
-        if (raft::isLecture(file->text))
+        const raft::LessonFile read = raft::readLessonFile(file->text).value_or(raft::LessonFile());
+        if (read.kind == raft::LessonFileKind::lecture) {
             emit lectureOpened(path);
-        else
+        } else {
             emit lessonOpened(path, file->text);
-        if (const auto lessons = raft::readLessonFile(file->text); lessons && !lessons->unshown.empty())
-            commands_.say(sayText(raft::unshownText(lessons->unshown.front())));
+            emit noticesFound(path, read.notices);
+        }
         for (const QString& scenario : scenariosReadAsGbk(file->text, QFileInfo(path).absolutePath()))
             commands_.say(QFileInfo(scenario).fileName() + QStringLiteral(": ") + sayText(raft::kReadAsGbk));
         nameEncoding();
@@ -286,10 +300,9 @@ void FileCommands::explainLines(const QStringList& paths) {
     auto* dialog = new MappingDialog(std::move(*files), *how, work_.view, window_);
     const QString beside = QFile::decodeName(raft::mappingPathFor(names.front()).c_str());
     connect(dialog, &MappingDialog::saveWanted, this, [this, dialog, beside] {
-        auto* place = makeSaveDialog(dialog, tr("Save the mapping"), beside, tr("Mappings (*.raftmap)"),
-                                     QStringLiteral("raftmap"));
-        connect(place, &QFileDialog::fileSelected, dialog,
-                [this, dialog](const QString& path) { saveMapping(path, dialog->log().mapping()); });
+        auto* place = makeSaveDialog(
+            dialog, tr("Save the mapping"), beside, tr("Mappings (*.raftmap)"), QStringLiteral("raftmap"),
+            [this, dialog](const QString& path) { saveMapping(path, dialog->log().mapping()); });
         place->open();
     });
     connect(dialog, &MappingDialog::accepted, this, [this, dialog, paths, beside] {
@@ -362,7 +375,7 @@ ExportDialog* FileCommands::openExport() {
                                                .examples = {*example},
                                                .folder = lecture.lecture().folder}] { return ExportSubject(one); }});
     offers.push_back({tr("The run on the stage"), document_.title(), document_.path(),
-                      [this] { return ExportSubject(document_.recording()); }});
+                      [this] { return ExportSubject(document_.recordingWithEnds()); }});
     auto* dialog = new ExportDialog(session_, work_.view, std::move(offers), window_);
     dialog->chooseOffer(proposed);
     connect(dialog, &QDialog::accepted, this, [this, dialog] {

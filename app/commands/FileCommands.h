@@ -3,6 +3,7 @@
 
 #include "app/commands/Commands.h"
 #include "app/commands/Workspace.h"
+#include "raftcore/files/lessons/Notices.h"
 #include "widgets/documents/DocumentDialogs.h"
 #include "widgets/export/dialog/ExportJob.h"
 
@@ -81,6 +82,8 @@ signals:
     void lessonOpened(const QString& path, const std::string& text);
 
     void lectureOpened(const QString& path);
+    /// What the author of the file that was just opened should know; often nothing.
+    void noticesFound(const QString& path, const std::vector<raft::FileNotice>& notices);
     /// The folder to open is a lab, whose Raft has to be built and run.
     void labWanted(const QString& folder);
 
@@ -93,6 +96,9 @@ signals:
 
 private:
     void add(QMenu& menu, const QString& text, const QList<QKeySequence>& keys, void (FileCommands::*verb)());
+    /// The same for a command whose dialog is not for a class.
+    void addPrivate(QMenu& menu, const QString& text, const QKeySequence& key, const std::function<void()>& run);
+    void save();
     using Reading = std::function<raft::Expected<raft::OpenedFile>(const raft::GoOn& keepReading)>;
     /// Reads with a progress display if it takes long; returns nothing if another read is in progress.
     std::optional<raft::Expected<raft::OpenedFile>> readWithProgress(const Reading& reading);

@@ -43,19 +43,16 @@ LectureCommands::LectureCommands(Workspace& work, FileCommands& files, Commands&
 
 /// Whoever has edited the file in another program expects to see that on coming back.
 void LectureCommands::followFile() {
-    if (!player_.shown() || player_.isPresenting() || lessons_.guide() || !lecture_.isFileReplaced())
+    if (player_.isPresenting() || lessons_.guide() || !lecture_.isFileReplaced())
         return;
     const QString name = QFileInfo(lecture_.path()).fileName();
-    if (lecture_.isChanged())
-        return commands_.say(
-            tr("Another program has changed %1. You have unsaved changes, so it is not read again.").arg(name));
-    const int position = player_.position();
-    const raft::LessonPosition place{player_.at()};
-    if (const QStringList problems = lecture_.open(lecture_.origin()); !problems.isEmpty())
-        return commands_.say(tr("%1 cannot be opened.").arg(name) + u' ' + problems.constFirst());
-    if (lecture_.count() > 0)
-        player_.show(std::min(position, lecture_.count() - 1), place);
-    commands_.say(tr("Another program has changed %1, so it was read again.").arg(name));
+    if (const QStringList problems = lecture_.readAgain(); !problems.isEmpty())
+        commands_.say(tr("Another program has changed %1, but it was not read again.").arg(name) + u' ' +
+                      problems.constFirst());
+    else if (lecture_.isChanged())
+        commands_.say(tr("Another program has changed %1. The lecture now has those changes and yours.").arg(name));
+    else
+        commands_.say(tr("Another program has changed %1, so it was read again.").arg(name));
 }
 
 /// A file is among the recent ones, but the place in a shipped lecture would be lost.

@@ -127,8 +127,8 @@ void LessonCommands::saveResult() {
     const raft::Guide* guide = lessons_.guide();
     const QString name = guide != nullptr ? QString::fromStdString(guide->lesson().title) : QString();
     auto* dialog = makeSaveDialog(window_, tr("Save the result"), fileNameFor(name) + QStringLiteral(".raft"),
-                                  tr("Raftarium runs (*.raft)"), QStringLiteral("raft"));
-    connect(dialog, &QFileDialog::fileSelected, this, &LessonCommands::saveResultTo);
+                                  tr("Raftarium runs (*.raft)"), QStringLiteral("raft"),
+                                  [this](const QString& path) { saveResultTo(path); });
     dialog->open();
 }
 

@@ -318,15 +318,15 @@ void LiveCommands::showFailure(const raft::Trial& trial, bool isCompared) {
 }
 
 void LiveCommands::saveReport() {
-    auto* dialog = makeSaveDialog(window_, tr("Save the report"), QStringLiteral("report.xml"),
-                                  tr("JUnit reports (*.xml)"), QStringLiteral("xml"));
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
-        const auto saved = raft::saveFile(systemName(path), test_.results().junit().toStdString());
-        if (saved)
-            commands_.say(tr("Saved: %1").arg(path));
-        else
-            files_.complain(tr("%1 could not be saved.").arg(path), {errorText(saved.error())});
-    });
+    auto* dialog =
+        makeSaveDialog(window_, tr("Save the report"), QStringLiteral("report.xml"), tr("JUnit reports (*.xml)"),
+                       QStringLiteral("xml"), [this](const QString& path) {
+                           const auto saved = raft::saveFile(systemName(path), test_.results().junit().toStdString());
+                           if (saved)
+                               commands_.say(tr("Saved: %1").arg(path));
+                           else
+                               files_.complain(tr("%1 could not be saved.").arg(path), {errorText(saved.error())});
+                       });
     dialog->open();
 }
 

@@ -4,6 +4,7 @@
 #include "app/storage/Settings.h"
 #include "raftcore/lesson/LectureEdits.h"
 #include "widgets/actions/CaptionDialog.h"
+#include "widgets/controls/Keyboard.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/export/Slideshow.h"
 
@@ -12,6 +13,7 @@
 #include <QMenu>
 #include <QScreen>
 #include <QTime>
+#include <QWindow>
 
 // Bookmarks, and switching the projector on and off.
 
@@ -32,19 +34,24 @@ PresentationCommands::PresentationCommands(Workspace& work, Commands& commands, 
     connect(&clock_, &QTimer::timeout, this, &PresentationCommands::refreshPrompter);
 }
 
-PresentationCommands::~PresentationCommands() { delete presentation_.data(); }
+PresentationCommands::~PresentationCommands() {
+    delete presentation_.data();
+    delete ended_.data();
+}
 
 void PresentationCommands::followScreen() {
     if (presentation_) {
+        if (lecture_.shown() && !std::exchange(isInLecture_, true))
+            assignKeys();
         presentation_->setScreens(lecture_.screens());
         presentation_->setScreen(lecture_.text(), lecture_.slide());
     }
     const auto next = hasOwnScreen() && lecture_.shown() ? lecture_.following() : std::nullopt;
     if (std::exchange(nextPlace_, next) != next) {
         constexpr QSize kPreview(960, 540);
-        next_ = next
-                    ? screenImage(work_.lecture.at(next->first), next->second, work_.lecture.lecture().folder, kPreview)
-                    : QImage();
+        nextScreen_ =
+            next ? screenImage(work_.lecture.at(next->first), next->second, work_.lecture.lecture().folder, kPreview)
+                 : QImage();
     }
     refreshPrompter();
 }
@@ -64,13 +71,15 @@ QString PresentationCommands::timeWords() const {
 void PresentationCommands::fillTime(QMenu& menu) {
     QMenu* bookmarks = menu.addMenu(tr("Bookmarks"));
     const QString group = tr("Present");
-    const auto add = [&](const QString& text, const QKeySequence& key, auto verb) {
-        bookmarks->addAction(commands_.command(group, text, {key}, [this, verb] { (this->*verb)(); }));
+    const auto add = [&](const QString& text, const QKeySequence& key, const std::function<void()>& run) {
+        QAction* action = commands_.command(group, text, {key}, run);
+        bookmarks->addAction(action);
+        return action;
     };
-    add(tr("Bookmark…"), Qt::Key_B, &PresentationCommands::askCaption);
-    add(tr("Remove bookmark"), Qt::SHIFT | Qt::Key_B, &PresentationCommands::removeBookmark);
-    add(tr("Next bookmark, or back to the main branch"), Qt::Key_PageDown, &PresentationCommands::toNextBookmark);
-    add(tr("Previous bookmark"), Qt::Key_PageUp, &PresentationCommands::toPreviousBookmark);
+    bookmark_ = add(tr("Bookmark…"), Qt::Key_B, commands_.unlessClassSees([this] { askCaption(); }));
+    removeBookmark_ = add(tr("Remove bookmark"), Qt::SHIFT | Qt::Key_B, [this] { removeBookmark(); });
+    next_ = add(tr("Next bookmark, or back to the main branch"), Qt::Key_PageDown, [this] { toNextBookmark(); });
+    previous_ = add(tr("Previous bookmark"), Qt::Key_PageUp, [this] { toPreviousBookmark(); });
     menu.addSeparator();
     QAction* hide = named("hideFuture", commands_.command(group, tr("Hide the future"), {Qt::Key_K}, [] {}));
     menu.addAction(hide);
@@ -88,10 +97,16 @@ void PresentationCommands::fill(QMenu& menu) {
     QMenu* more = menu.addMenu(tr("Presentation"));
     QMenu* screens = more->addMenu(tr("Present on screen"));
     connect(screens, &QMenu::aboutToShow, this, [this, screens] { fillScreens(*screens); });
-    more->addAction(commands_.command(group, tr("Black screen"), {Qt::Key_Period}, [this] { toggleBlack(); }));
+    black_ = commands_.command({}, tr("Black screen"), {Qt::Key_Period}, [this] { toggleBlack(); });
+    more->addAction(black_);
+    commands_.listKey(group, QStringLiteral("B  ."), tr("Black screen, in a presentation"));
+    commands_.listKey(group, QStringLiteral("→  ↓  ←  ↑"), tr("Next or previous screen of a presented lecture"));
+    commands_.listKey(group,
+                      keyName(Qt::SHIFT | Qt::Key_Right) + QStringLiteral("  ") + keyName(Qt::SHIFT | Qt::Key_Left),
+                      tr("One event, in a presentation"));
     showsNotes_ = commands_.command(group, tr("Show your notes"), {Qt::Key_I}, [this] {
         if (showsNotes_->isChecked() && notes().isEmpty())
-            commands_.say(tr("There are no notes for this moment. B adds some."));
+            commands_.say(tr("There are no notes for this moment."));
     });
     showsNotes_->setObjectName(QStringLiteral("showNotes"));
     showsNotes_->setCheckable(true);
@@ -108,7 +123,29 @@ void PresentationCommands::fill(QMenu& menu) {
     connect(&lecture_, &LecturePlayer::screenChanged, this, &PresentationCommands::followScreen);
 }
 
+/// A presentation has the keys of PowerPoint, which are also those that remote controls send. None of them edits.
+void PresentationCommands::assignKeys() {
+    using Keys = QList<QKeySequence>;
+    const bool isPresented = classSeesControls_.has_value();
+    const auto onlyIf = [](bool holds, const Keys& keys) { return holds ? keys : Keys(); };
+    bookmark_->setShortcuts(onlyIf(!isPresented, {Qt::Key_B}));
+    removeBookmark_->setShortcuts(onlyIf(!isPresented, {Qt::SHIFT | Qt::Key_B}));
+    black_->setShortcuts(Keys{Qt::Key_Period} + onlyIf(isPresented, {Qt::Key_B, Qt::SHIFT | Qt::Key_B}));
+    next_->setShortcuts(keysFor(Qt::Key_PageDown) + onlyIf(isInLecture_, {Qt::Key_Right, Qt::Key_Down}));
+    previous_->setShortcuts(keysFor(Qt::Key_PageUp) +
+                            onlyIf(isInLecture_, {Qt::Key_Left, Qt::Key_Up, Qt::Key_Backspace}));
+    commands_.transport().forward->setShortcuts(onlyIf(!isInLecture_, {Qt::Key_Right}) +
+                                                onlyIf(isPresented, {Qt::SHIFT | Qt::Key_Right}));
+    commands_.transport().back->setShortcuts(onlyIf(!isInLecture_, {Qt::Key_Left}) +
+                                             onlyIf(isPresented, {Qt::SHIFT | Qt::Key_Left}));
+    if (presentation_)
+        presentation_->setLectureKeys(isInLecture_);
+}
+
 void PresentationCommands::askCaption() {
+    // Nothing would keep a caption in the run behind a text slide.
+    if (lecture_.shown() && !lecture_.editor())
+        return commands_.say(tr("A text slide has no captions. Keep the what-if as an example first."));
     player_.pause();
     const raft::Bookmark* last = session_.timeline().tree().bookmarkAt(session_.timeline().moment());
     raft::Bookmark here = last && last->events == session_.events() ? *last : raft::Bookmark();
@@ -137,7 +174,16 @@ void PresentationCommands::removeBookmark() {
         commands_.say(tr("There is no bookmark at this moment."));
 }
 
+bool PresentationCommands::endBlack() {
+    const bool isBlack = presentation_ && presentation_->isBlack();
+    if (isBlack)
+        toggleBlack();
+    return isBlack;
+}
+
 void PresentationCommands::toNextBookmark() {
+    if (endBlack())
+        return;
     if (presentation_)
         presentation_->endPartitioning();
     if (lecture_.shown())
@@ -158,6 +204,8 @@ void PresentationCommands::toNextBookmark() {
 }
 
 void PresentationCommands::toPreviousBookmark() {
+    if (endBlack())
+        return;
     if (presentation_)
         presentation_->endPartitioning();
     if (lecture_.shown())
@@ -184,7 +232,8 @@ void PresentationCommands::togglePresentation() {
 }
 
 void PresentationCommands::present(QScreen* screen) {
-    if (!presentation_) {
+    const bool isNew = !presentation_;
+    if (isNew) {
         presentation_ =
             new PresentationWindow(session_, player_, work_.view, work_.frames, work_.book, lessons_, *window_);
         presentation_->setAttribute(Qt::WA_DeleteOnClose);
@@ -193,13 +242,18 @@ void PresentationCommands::present(QScreen* screen) {
         clock_.start();
         connect(presentation_, &PresentationWindow::ended, this, [this] {
             clock_.stop();
+            chosenScreen_.clear();
+            isInLecture_ = false;
+            presentation_->disconnect(this);
+            delete ended_.data();
+            ended_ = std::exchange(presentation_, nullptr);
+            decideWhatClassSees();
             lecture_.setPresenting(false);
             commands_.setPresenting(false);
             nextPlace_.reset();
-            next_ = {};
+            nextScreen_ = {};
             emit nextScreenChanged({}, {});
             emit promptChanged({});
-            showsNotes_->setChecked(false);
             window_->activateWindow();
         });
         connect(presentation_, &PresentationWindow::nextWanted, this, &PresentationCommands::toNextBookmark);
@@ -208,9 +262,62 @@ void PresentationCommands::present(QScreen* screen) {
         commands_.setPresenting(true);
     }
     presentation_->showOn(screen);
-    // The audience sees the notes only if the presenter asks for them.
-    showsNotes_->setChecked(!presentation_->coversControls());
+    if (isNew)
+        watchScreens();
+    decideWhatClassSees();
     followScreen();
+}
+
+void PresentationCommands::watchScreens() {
+    // Queued, because Qt moves the windows of a screen only after it has said that the screen is gone.
+    const auto watch = [this](auto* sender, auto signal) {
+        connect(
+            sender, signal, presentation_, [this] { placeAnew(); }, Qt::QueuedConnection);
+    };
+    watch(qApp, &QGuiApplication::screenAdded);
+    watch(qApp, &QGuiApplication::screenRemoved);
+    // A screen that begins to mirror another one moves onto it.
+    for (QScreen* screen : QGuiApplication::screens())
+        watch(screen, &QScreen::geometryChanged);
+    connect(qApp, &QGuiApplication::screenAdded, presentation_,
+            [watch](QScreen* screen) { watch(screen, &QScreen::geometryChanged); });
+    // The presenter can also drag the controls onto the class's screen.
+    for (const QWidget* each : std::initializer_list<const QWidget*>{window_, presentation_}) {
+        if (each->windowHandle())
+            connect(
+                each->windowHandle(), &QWindow::screenChanged, presentation_, [this] { followScreen(); },
+                Qt::QueuedConnection);
+    }
+}
+
+void PresentationCommands::placeAnew() {
+    if (!presentation_)
+        return;
+    // One that already has a screen of its own stays there.
+    present(chosenScreen_ ? chosenScreen_.data() : hasOwnScreen() ? presentation_->screen() : usualScreen());
+}
+
+/// The class sees the notes only after I, and that choice holds only for the screens as they were.
+void PresentationCommands::decideWhatClassSees() {
+    const auto sees = presentation_ ? std::optional(presentation_->coversControls()) : std::nullopt;
+    const auto before = std::exchange(classSeesControls_, sees);
+    if (before == sees)
+        return;
+    assignKeys();
+    commands_.setClassSeesControls(sees == true);
+    lecture_.setHidesNotes(sees == true);
+    showsNotes_->setChecked(sees == false);
+    for (const QPointer<QWidget>& dialog : std::exchange(hiddenDialogs_, {})) {
+        if (dialog)
+            dialog->show();
+    }
+    // Closing one would lose what was typed.
+    for (QDialog* dialog : window_->findChildren<QDialog*>()) {
+        if (sees != true || !dialog->isVisible())
+            continue;
+        hiddenDialogs_ += dialog;
+        dialog->hide();
+    }
 }
 
 void PresentationCommands::setPresentsLogs(bool presents) {
@@ -246,6 +353,8 @@ QString PresentationCommands::notes() const {
 }
 
 void PresentationCommands::refreshNotes() {
+    if (presentation_ && presentation_->isVisible())
+        decideWhatClassSees();
     const QString shown = showsNotes_->isChecked() ? notes() : QString();
     const bool isOnStage = presentation_ && presentation_->isVisible() && presentation_->coversControls();
     if (presentation_)
@@ -266,11 +375,11 @@ void PresentationCommands::refreshPrompter() {
         title = QString::fromStdString(lecture_.shown()->title);
     presentation_->setHeading(title, lecture_.isWhatIf());
     const QString next = nextPlace_ ? tr("%1 · next:").arg(timeWords()) : timeWords();
-    emit nextScreenChanged(hasOwnScreen() && lecture_.shown() ? next : QString(), next_);
+    emit nextScreenChanged(hasOwnScreen() && lecture_.shown() ? next : QString(), nextScreen_);
     // Most important first: the audience sees nothing, or less than this screen shows.
     QStringList parts;
     if (presentation_->isBlack())
-        parts += tr("Black screen (.)");
+        parts += tr("Black screen (B)");
     if (session_.hidesFuture())
         parts += tr("Future hidden (K)");
     parts += timeWords();
@@ -292,14 +401,17 @@ void PresentationCommands::fillScreens(QMenu& menu) {
     for (QScreen* screen : QGuiApplication::screens()) {
         const QSize size = screen->size();
         menu.addAction(tr("%1, %2 × %3").arg(screen->name()).arg(size.width()).arg(size.height()), this,
-                       [this, screen] { present(screen); });
+                       [this, screen = QPointer(screen)] {
+                           chosenScreen_ = screen;
+                           present(screen ? screen.data() : usualScreen());
+                       });
     }
 }
 
 /// A screen other than the one with the controls, if there is one.
 QScreen* PresentationCommands::usualScreen() const {
     for (QScreen* screen : QGuiApplication::screens()) {
-        if (screen != window_->screen())
+        if (!showSame(*screen, *window_->screen()))
             return screen;
     }
     return window_->screen();

@@ -53,6 +53,12 @@ private:
     void toPreviousBookmark();
     void present(QScreen* screen);
     void toggleBlack();
+    /// Returns whether the screen was black. The key that brings the picture back does nothing else.
+    bool endBlack();
+    void assignKeys();
+    void watchScreens();
+    void placeAnew();
+    void decideWhatClassSees();
     void setPresentsLogs(bool presents);
     void refreshPrompter();
     [[nodiscard]] QString nextWords() const;
@@ -72,10 +78,26 @@ private:
     Commands& commands_;
     QWidget* window_;
     QPointer<PresentationWindow> presentation_;
+    /// One that has ended, until Qt deletes it.
+    QPointer<PresentationWindow> ended_;
     bool presentsLogs_ = false;
     QAction* showsNotes_ = nullptr;
+    /// The commands whose keys depend on whether something is presented.
+    QAction* bookmark_ = nullptr;
+    QAction* removeBookmark_ = nullptr;
+    QAction* next_ = nullptr;
+    QAction* previous_ = nullptr;
+    QAction* black_ = nullptr;
+    /// True once the presentation has shown a lecture, also while a different run is opened from there.
+    bool isInLecture_ = false;
+    /// The screen that the presenter has chosen in the menu, for as long as it is there.
+    QPointer<QScreen> chosenScreen_;
+    /// Whether the class sees the screen with the controls; nothing outside a presentation.
+    std::optional<bool> classSeesControls_;
+    /// The dialogs that were open when the class got to see that screen.
+    QList<QPointer<QWidget>> hiddenDialogs_;
     /// The lecture's next screen, and its place.
-    QImage next_;
+    QImage nextScreen_;
     std::optional<std::pair<int, std::size_t>> nextPlace_;
     /// Updates the time in the presenter's note.
     QTimer clock_;

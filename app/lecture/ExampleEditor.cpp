@@ -2,6 +2,7 @@
 #include "app/lecture/ExampleEditor.h"
 
 #include "raftcore/lesson/LectureEdits.h"
+#include "raftcore/simulation/actions/ClientActions.h"
 #include "widgets/lessons/QuestionForm.h"
 #include "widgets/text/Catalogue.h"
 
@@ -22,7 +23,8 @@ ExampleEditor::ExampleEditor(LectureDocument& lecture, int position, Document& d
     , original_(lecture.at(position))
     , originalRevision_(stored_)
     , originalView_(presentView())
-    , originalRecording_(recordingWithoutView()) {
+    , originalRecording_(recordingWithoutView())
+    , lastRecording_(originalRecording_) {
     steps_->lesson = original_.lesson;
     steps_->actions = session.timeline().history(raft::kMainBranch).actions();
     for (const raft::BranchInfo& branch : session.timeline().tree().branches()) {
@@ -79,6 +81,31 @@ raft::Lesson ExampleEditor::lesson() const {
     return lesson;
 }
 
+/// All that a person has typed into a run: captions, notes, commands and the names of servers.
+static std::set<std::string> typedInto(const raft::Scenario& run) {
+    std::set<std::string> texts;
+    for (const raft::ScenarioBookmark& bookmark : run.bookmarks)
+        texts.insert({bookmark.caption, bookmark.notes});
+    for (const raft::ScenarioBranch& branch : run.branches) {
+        for (const raft::ScenarioStep& step : branch.steps) {
+            const auto* action = std::get_if<raft::Action>(&step.what);
+            if (const auto* submit = action ? action->as<raft::action::Submit>() : nullptr)
+                texts.insert(branch.name + submit->command.text());
+        }
+    }
+    for (const raft::StartingServer& server : run.cluster.servers)
+        texts.insert(server.name);
+    return texts;
+}
+
+/// False if `after` only has other what-ifs, made by keys and clicks. Both runs are recordings.
+static bool hasTypedChanges(const raft::Scenario& before, const raft::Scenario& after) {
+    const auto nameOf = &raft::ScenarioBranch::name;
+    const bool isRenamed = before.branches.size() == after.branches.size() &&
+                           !std::ranges::equal(before.branches, after.branches, {}, nameOf, nameOf);
+    return isRenamed || typedInto(before) != typedInto(after);
+}
+
 void ExampleEditor::store() {
     const raft::Timeline& timeline = session_.timeline();
     if (std::exchange(stored_, timeline.undoStack().revision()) == timeline.undoStack().revision())
@@ -86,6 +113,7 @@ void ExampleEditor::store() {
     raft::Example changed = example();
     const bool isOriginal = stored_ == originalRevision_;
     changed.run = recordingWithoutView();
+    const bool isTyped = hasTypedChanges(std::exchange(lastRecording_, changed.run), changed.run);
     // If only steps or questions were edited, the run stays as its author wrote it.
     if (isOriginal || changed.run == originalRecording_)
         changed.run = original_.run;
@@ -101,7 +129,8 @@ void ExampleEditor::store() {
     }
     if (isOriginal)
         std::tie(changed.whatIfs, changed.endings) = std::tie(original_.whatIfs, original_.endings);
-    lecture_.replace(position_, std::move(changed), isLocked_);
+    const bool isWhatIf = isLocked_ && !isTyped && changed.lesson == example().lesson;
+    lecture_.replace(position_, std::move(changed), isWhatIf);
     emit edited();
 }
 
@@ -219,6 +248,7 @@ QString ExampleEditor::putQuestion(raft::Question question, const raft::Screen* 
     const std::size_t place = replaced ? replaced->question : step.questions.size();
     step.questions.resize(std::max(step.questions.size(), place + 1));
     question.number = std::max(question.number, 1U);
+    question.problem = {};
     step.questions[place] = std::move(question);
     std::vector<raft::Error> problems;
     const raft::PlayedLesson played = raft::play(
@@ -228,12 +258,25 @@ QString ExampleEditor::putQuestion(raft::Question question, const raft::Screen* 
     if (position + 1 < part.steps.size() &&
         shown > std::get<raft::placement::AtEvent>(part.steps[position + 1].moment).event)
         return tr("That moment comes only after the next step. Choose an earlier one under “Revealed”.");
-    if (!problems.empty())
-        return errorText({{}, problems.front().problem, problems.front().allowed});
+    // Other problems are marked where they belong.
+    const raft::Text& own = played.lesson.parts.front().steps[position].questions[place].problem;
+    if (const auto found = std::ranges::find(problems, own, &raft::Error::problem); found != problems.end())
+        return errorText({{}, found->problem, found->allowed});
     step.questions[place].shown = raft::placement::AtEvent{shown, {}};
     if (!isTrial)
         change(std::move(changed.lesson), QT_TRANSLATE_NOOP("text", "changing a question"));
     return {};
+}
+
+void ExampleEditor::keepChangedRun() {
+    raft::Example changed = example();
+    original_.run = originalRecording_;
+    original_.run.view = changed.run.view;
+    changed.run = recordingWithoutView();
+    changed.run.view = original_.run.view;
+    changed.problem = {};
+    lecture_.replace(position_, std::move(changed));
+    emit edited();
 }
 
 void ExampleEditor::keepAsEnding() {

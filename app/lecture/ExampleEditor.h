@@ -37,6 +37,8 @@ public:
     QString putQuestion(raft::Question question, const raft::Screen* replaced, bool isTrial);
     /// Lets the what-if on the stage be presented as another ending.
     void keepAsEnding();
+    /// Records the run as it is now, after it was changed in a text editor.
+    void keepChangedRun();
 
 signals:
     /// The example has changed.
@@ -77,6 +79,8 @@ private:
     std::uint64_t originalRevision_;
     QJsonObject originalView_;
     raft::Scenario originalRecording_;
+    /// The recording at the last change.
+    raft::Scenario lastRecording_;
 };
 
 } // namespace raftarium

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/lecture/LectureDocument.h"
 
-#include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/files/lessons/LectureSource.h"
 #include "widgets/paint/TextSlidePainter.h"
 #include "widgets/shipped/Shipped.h"
@@ -22,6 +21,34 @@ static raft::Lecture lectureOfProgram(const QJsonObject& origin) {
 }
 
 static QString folderOfLecture(const QString& path) { return path.isEmpty() ? path : QFileInfo(path).absolutePath(); }
+
+static std::string bytesOfLecture(const QString& path) { return raft::loadFile(systemName(path)).value_or(""); }
+
+/// Steps that do not fit their run are only marked, so that their author can mend them here.
+static tl::expected<raft::Lecture, QStringList> lectureIn(const std::string& text, const QString& path) {
+    const auto read = raft::readLessonFile(text);
+    if (!read)
+        return tl::unexpected(errorTexts(read.error()));
+    std::vector<raft::Error> problems;
+    std::vector<raft::PlayedLesson> played;
+    QStringList errors;
+    for (const raft::Lesson& lesson : read->lessons) {
+        played.push_back(raft::play(lesson, scenariosFrom(folderOfLecture(path)), problems));
+        for (const raft::PlayedPart& part : played.back().parts) {
+            if (part.state == raft::PlayedPart::State::unplayable)
+                errors += errorTexts(part.problems);
+        }
+    }
+    if (!errors.isEmpty())
+        return tl::unexpected(errors);
+    raft::Lecture lecture = raft::lectureOf(text, played);
+    lecture.folder = folderOfLecture(path).toStdString();
+    return lecture;
+}
+
+LectureDocument::LectureDocument() : FileDocument(DocumentKind::lecture) {
+    connect(this, &FileDocument::saved, this, [this](const QString& path) { base_ = bytesOfLecture(path); });
+}
 
 QJsonObject LectureDocument::origin() const {
     if (!path().isEmpty())
@@ -47,41 +74,72 @@ QStringList LectureDocument::openCopy(const QString& copy, const QString& path) 
     const auto file = raft::openFile(systemName(copy));
     if (!file)
         return {errorText(file.error())};
-    const auto read = raft::readLessonFile(file->text);
+    auto read = lectureIn(file->text, path);
     if (!read)
-        return errorTexts(read.error());
-    std::vector<raft::Error> problems;
-    std::vector<raft::PlayedLesson> played;
-    for (const raft::Lesson& lesson : read->lessons)
-        played.push_back(raft::play(lesson, scenariosFrom(folderOfLecture(path)), problems));
-    if (!problems.empty())
-        return errorTexts(problems);
-    lecture_ = raft::lectureOf(file->text, played);
+        return read.error();
+    lecture_ = std::move(*read);
+    base_ = bytesOfLecture(path);
     shipped_ = {};
-    lecture_.folder = folderOfLecture(path).toStdString();
     emit opened();
     setFile(file->isOwn ? path : QString(), file->text);
     return {};
 }
 
-raft::Expected<std::string> LectureDocument::contentFor(const QString& path) const {
+QStringList LectureDocument::readAgain() {
+    emit changesWanted();
+    const QString own = path();
+    const auto file = raft::openFile(systemName(own));
+    if (!file)
+        return {errorText(file.error())};
+    raft::Expected<std::string> text = file->text;
+    const bool isMerged = isChanged();
+    // After a crash, the file can have changed before it was read.
+    if (isMerged && !wasInFile(base_))
+        return {tr("The version from which your changes were made is no longer known.")};
+    if (isMerged) {
+        raft::LectureTarget target = targetAt(own);
+        target.takenNumbers = raft::newQuestionNumbers(base_, file->text);
+        text = raft::writeLecture(lecture_, target).and_then([&](const std::string& ours) {
+            return raft::mergeLectures(base_, ours, file->text);
+        });
+    }
+    auto read = text ? lectureIn(*text, own) : tl::unexpected(QStringList(errorText(text.error())));
+    if (!read)
+        return read.error();
+    emit rereading();
+    lecture_ = std::move(*read);
+    base_ = file->text;
+    emit opened();
+    setFile(file->isOwn ? own : QString(), base_);
+    setChanged(isMerged);
+    emit reread();
+    return {};
+}
+
+raft::LectureTarget LectureDocument::targetAt(const QString& path) const {
     const QString folder = folderOfLecture(path);
     const QString own = QString::fromStdString(lecture_.folder);
-    raft::Lecture written = lecture_;
-    // A picture is named from the file's folder on, so that both can move together.
-    for (raft::Example& example : written.examples) {
-        if (!example.slide || example.slide->picture.empty() || folder.isEmpty())
-            continue;
-        const bool isFromFile =
-            lecture_.source && example.origin &&
-            lecture_.source->examples[*example.origin].example.slide->picture == example.slide->picture;
-        const QString picture = pathOfPicture(example.slide->picture, lecture_.folder);
-        if ((!isFromFile || folder != own) && QFile::exists(picture))
-            example.slide->picture = QDir(folder).relativeFilePath(picture).toStdString();
-    }
-    return raft::writeLecture(written, [&](const raft::LessonPart& part) {
+    const auto isFound = [=](const raft::LessonPart& part) {
         return fileOfScenario(part, folder) == fileOfScenario(part, own);
-    });
+    };
+    // A picture is named from the file's folder on, so that both can move together.
+    const auto pathOf = [=, this](const std::string& picture) {
+        const bool isFromFile = lecture_.source && std::ranges::count(lecture_.source->file.pictures, picture,
+                                                                      &raft::PictureLine::path) > 0;
+        const QString file = pathOfPicture(picture, lecture_.folder);
+        const bool stays = folder.isEmpty() || (isFromFile && folder == own) || !QFile::exists(file);
+        return stays ? picture : QDir(folder).relativeFilePath(file).toStdString();
+    };
+    return {isFound, pathOf};
+}
+
+raft::Expected<std::string> LectureDocument::contentFor(const QString& path) const {
+    return raft::writeLecture(lecture_, targetAt(path));
+}
+
+void LectureDocument::confirm() {
+    lecture_.isConfirmed = true;
+    setChanged(true);
 }
 
 void LectureDocument::translate() {

@@ -4,7 +4,7 @@
 /// The lecture that is open, as a file.
 
 #include "app/storage/Document.h"
-#include "raftcore/lesson/Lecture.h"
+#include "raftcore/files/lessons/LectureFile.h"
 
 #include <QJsonObject>
 
@@ -15,7 +15,7 @@ class LectureDocument : public FileDocument {
 
 public:
     /// Starts without examples.
-    LectureDocument() : FileDocument(DocumentKind::lecture) {}
+    LectureDocument();
 
     [[nodiscard]] QString title() const override { return QString::fromStdString(lecture_.title); }
     [[nodiscard]] bool isWorthSaving() const override { return isChanged() && count() > 0; }
@@ -32,12 +32,19 @@ public:
 
     /// Returns the problems, one per line. If there are any, the present lecture stays.
     QStringList open(const QJsonObject& origin);
+    /// Reads its file again, and keeps the unsaved changes. Returns the problems, such as an example that was changed
+    /// in both. If there are any, the present lecture stays.
+    QStringList readAgain();
+    bool mergeFile() override { return isChanged() && readAgain().isEmpty(); }
+    /// Lets saving mark the file, which settles the notices about version 1.0.0.
+    void confirm();
     /// Takes the texts of an unchanged shipped lecture or plan in the present language.
     void translate();
 
     void setTitle(const QString& title);
     void insert(int position, raft::Example example);
-    /// A what-if in a lecture that came with the program is not worth a question on closing.
+    /// A what-if in a lecture that came with the program is not worth a question on closing, unless something was
+    /// typed.
     void replace(int position, raft::Example example, bool isWhatIf = false);
     /// As for any run, the view is saved, but a change of it alone is not worth a question.
     void setView(int position, const std::string& view) {
@@ -49,6 +56,9 @@ public:
 signals:
     /// Another lecture is open.
     void opened();
+    /// These stand around `opened` if it is the same lecture, whose file has changed.
+    void rereading();
+    void reread();
     /// Its texts are in another language now.
     void translated();
     /// An example has a new position. -1 stands for none: it was added, or removed.
@@ -59,7 +69,11 @@ protected:
     QStringList openCopy(const QString& copy, const QString& path) override;
 
 private:
+    [[nodiscard]] raft::LectureTarget targetAt(const QString& path) const;
+
     raft::Lecture lecture_;
+    /// What its file held when it was last read or saved: the base of a merge.
+    std::string base_;
     /// Its origin if it came with the program; otherwise empty.
     QJsonObject shipped_;
 };

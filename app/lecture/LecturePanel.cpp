@@ -142,7 +142,8 @@ void LecturePanel::refresh() {
         delete list_->takeItem(0);
     for (int row = 0; row < lecture_.count(); ++row) {
         QListWidgetItem* item = row < list_->count() ? list_->item(row) : new QListWidgetItem(list_);
-        item->setText(QString::number(row + 1) + QStringLiteral("  ") + QString::fromStdString(lecture_.at(row).title));
+        const QString gap = lecture_.at(row).hasProblem() ? QStringLiteral("  ⚠ ") : QStringLiteral("  ");
+        item->setText(QString::number(row + 1) + gap + QString::fromStdString(lecture_.at(row).title));
         QFont font;
         font.setBold(player_.shown() && !player_.isAtTitle() && row == player_.position());
         item->setFont(font);

@@ -31,6 +31,7 @@ LecturePlayer::LecturePlayer(LectureDocument& lecture, Document& document, Sessi
         release();
     });
     connect(&lecture, &LectureDocument::opened, this, [this] { followMove(position_, -1); });
+    connect(&lecture, &LectureDocument::rereading, this, &LecturePlayer::followRereading);
     connect(&lecture, &LectureDocument::moved, this, &LecturePlayer::followMove);
     connect(&lecture, &LectureDocument::stateChanged, this, &LecturePlayer::followTexts);
     connect(&lecture, &LectureDocument::translated, this, [this] {
@@ -85,6 +86,22 @@ void LecturePlayer::followMove(int from, int to) {
         editor_->setPosition(position_);
 }
 
+/// Shows the same example afterwards, even if others were added before it.
+void LecturePlayer::followRereading() {
+    if (!shown())
+        return;
+    const auto comeBack = [this, before = position_, title = lecture_.at(position_).title, screen = at_] {
+        int position = std::min(before, lecture_.count() - 1);
+        for (int i = 0, nearest = lecture_.count() + before; i < lecture_.count(); ++i) {
+            if (lecture_.at(i).title == title && std::abs(i - before) < nearest)
+                std::tie(position, nearest) = std::pair(i, std::abs(i - before));
+        }
+        if (position >= 0)
+            show(position, {screen});
+    };
+    connect(&lecture_, &LectureDocument::reread, this, comeBack, Qt::SingleShotConnection);
+}
+
 void LecturePlayer::followLesson() {
     const raft::Guide* guide = lessons_.guide();
     // Whoever leaves the lesson has the example to edit.
@@ -120,6 +137,8 @@ void LecturePlayer::setPresenting(bool isPresenting) {
     }
     if (editor_ && !lessons_.guide())
         editor_->setLocked(isPresenting);
+    if (shown()->hasProblem() && !screens_.all.empty())
+        return findScreens();
     announced_ = {kLastScreen, false, false, 0};
     followMoment();
 }
@@ -142,7 +161,7 @@ void LecturePlayer::showTitle() {
 
 bool LecturePlayer::opensAsLesson(const raft::Example& example) const {
     const auto isTask = [](const raft::LessonStep& each) { return each.action || each.goal; };
-    return !isPresenting_ && example.hasSteps() &&
+    return !isPresenting_ && example.hasSteps() && !example.hasProblem() &&
            (lecture_.isCourse() || std::ranges::any_of(example.lesson.parts.front().steps, isTask));
 }
 
@@ -190,7 +209,8 @@ void LecturePlayer::comeBack() {
 void LecturePlayer::findScreens() {
     if (lessons_.guide())
         return;
-    screens_ = raft::screensOf(*shown(), session_.timeline());
+    screens_ =
+        raft::screensOf(*shown(), session_.timeline(), isPresenting_ ? raft::Misfits::leftOut : raft::Misfits::kept);
     at_ = std::min(at_, screens_.all.size() - 1);
     leaving_.reset();
     const raft::Screen& first = screens_.all.front();

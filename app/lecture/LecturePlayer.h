@@ -51,6 +51,12 @@ public:
 
     /// While presenting, `next` plays, and acting makes a what-if.
     void setPresenting(bool isPresenting);
+    /// True while the class sees the screen on which the notes are edited.
+    [[nodiscard]] bool hidesNotes() const { return hidesNotes_; }
+    void setHidesNotes(bool hides) {
+        hidesNotes_ = hides;
+        emit screenChanged();
+    }
     /// Replaces the window's run by an example, at its start or at a position in its screens or its lesson.
     void show(int position, const raft::LessonPosition& from = {});
     void showTitle();
@@ -75,6 +81,7 @@ private:
     void release();
     void findScreens();
     void followMove(int from, int to);
+    void followRereading();
     void followLesson();
     void followMoment();
     void followTexts();
@@ -102,6 +109,7 @@ private:
     std::shared_ptr<const TextSlidePainter> slide_;
     raft::LessonPosition leftStep_;
     bool isPresenting_ = false;
+    bool hidesNotes_ = false;
     bool isInterrupted_ = false;
     /// True while this object itself moves the run.
     bool isMoving_ = false;

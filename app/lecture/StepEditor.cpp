@@ -5,7 +5,10 @@
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Keyboard.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/lessons/LectureNotices.h"
 #include "widgets/lessons/QuestionForm.h"
+#include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>
@@ -82,6 +85,7 @@ QLayout* StepEditor::makeButtons() {
     remove_ = add("removeStep", tr("Remove"), [this] { player_.editor()->remove(raft::Screen(*player_.screen())); });
     keepEnding_ = add("keepEnding", tr("Keep as an ending"), [this] { player_.editor()->keepAsEnding(); });
     keepExample_ = add("keepExample", tr("Keep as an example"), [this] { emit whatIfWanted(); });
+    keepRun_ = add("keepChangedRun", tr("Keep this run"), [this] { player_.editor()->keepChangedRun(); });
     picture_ = add("choosePicture", tr("Choose a picture…"), [this] { askPicture(); });
     noPicture_ = add("removePicture", tr("Remove the picture"), [this] { setPicture({}); });
     return row;
@@ -91,6 +95,7 @@ void StepEditor::refresh() {
     fillList();
     showTexts();
     showButtons();
+    showHint();
 }
 
 /// One line of the list.
@@ -124,7 +129,8 @@ void StepEditor::fillList() {
         return rows++;
     };
     for (const raft::Screen& each : screens.all) {
-        const QString words = wordsOfScreen(screens, each);
+        const QString words =
+            (screens.problemOf(each).empty() ? QString() : QStringLiteral("⚠ ")) + wordsOfScreen(screens, each);
         put(each.moment.branch == raft::kMainBranch ? words : tr("Other ending: %1").arg(words), each.moment.branch);
     }
     int current = player_.screen() ? static_cast<int>(player_.at()) : -1;
@@ -181,6 +187,7 @@ void StepEditor::showTexts() {
             field->setPlainText(QString::fromStdString(text));
         field->setEnabled(example && (player_.editor() || isText));
     }
+    notes_->setVisible(!player_.hidesNotes());
     // The paragraphs above an example's steps are written in its file.
     caption_->setReadOnly(isText && !example->slide);
     setPurpose(*caption_, isText   ? tr("The points of the slide, one on each line")
@@ -206,7 +213,24 @@ void StepEditor::showButtons() {
     offer(keepEnding_, example && player_.editor() && player_.isWhatIf());
     offer(keepExample_, example && (player_.isWhatIf() || !isMain));
     offer(picture_, example && example->slide && screen);
-    offer(noPicture_, example && example->slide && screen && !example->slide->picture.empty());
+    offer(noPicture_, example && example->slide && screen && !example->slide->pictures.empty());
+    offer(keepRun_, isRun && !example->problem.empty());
+}
+
+static QString hintFor(const TextSlidePainter& slide) {
+    if (slide.pictures().size() < slide.slide().pictures.size())
+        return StepEditor::tr("A picture cannot be read, so it is left out.");
+    return isTooSmall(slide) ? StepEditor::tr("The letters are too small for a class. Make two slides of it.")
+                             : QString();
+}
+
+void StepEditor::showHint() {
+    const raft::Screen* screen = player_.screen();
+    const auto asSentence = [](const raft::Text& problem) {
+        QString text = sayText(problem);
+        text[0] = text[0].toUpper();
+        return QStringLiteral("⚠ ") + withFullStop(text);
+    };
     QString hint;
     if (!player_.shown())
         hint = tr("The stage shows a run that is not in the lecture. Click an example to edit it.");
@@ -214,6 +238,12 @@ void StepEditor::showButtons() {
         hint = tr("This what-if is saved only if you keep it as an example.");
     else if (player_.isWhatIf())
         hint = tr("This is a what-if: it is saved, but not presented or handed out.");
+    else if (screen && !player_.screens().problemOf(*screen).empty())
+        hint = asSentence(player_.screens().problemOf(*screen)) + u' ' + tr("The class will not see this.");
+    else if (!player_.shown()->problem.empty())
+        hint = asSentence(player_.shown()->problem) + u' ' + tr("Are its captions still true?");
+    else if (const auto slide = player_.slide())
+        hint = hintFor(*slide);
     hint_->setText(hint);
     hint_->setVisible(!hint.isEmpty());
 }
@@ -306,7 +336,12 @@ void StepEditor::setPicture(const QString& path) {
     if (!player_.shown() || !player_.shown()->slide || player_.isAtTitle())
         return;
     raft::Example example = *player_.shown();
-    example.slide->picture = path.toStdString();
+    // The buttons are for the last picture; a slide with several is written in its file.
+    std::vector<std::string>& pictures = example.slide->pictures;
+    if (!pictures.empty())
+        pictures.pop_back();
+    if (!path.isEmpty())
+        pictures.push_back(path.toStdString());
     lecture_.replace(player_.position(), std::move(example));
 }
 

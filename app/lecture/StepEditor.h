@@ -33,6 +33,7 @@ private:
     void fillList();
     void showTexts();
     void showButtons();
+    void showHint();
     void chooseRow(int row);
     void takeTexts();
     void addStep();
@@ -56,6 +57,7 @@ private:
     QPushButton* remove_ = nullptr;
     QPushButton* keepEnding_ = nullptr;
     QPushButton* keepExample_ = nullptr;
+    QPushButton* keepRun_ = nullptr;
     QPushButton* picture_ = nullptr;
     QPushButton* noPicture_ = nullptr;
     /// True while what was typed goes into the lecture, which may tidy it.

@@ -2,6 +2,7 @@
 #include "app/presenting/PresentationWindow.h"
 
 #include "widgets/controls/Handlers.h"
+#include "widgets/controls/Keyboard.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/text/Catalogue.h"
 
@@ -36,6 +37,10 @@ static constexpr double kPanelWidth = 0.375;
 static constexpr double kBarHeight = 0.056;
 static constexpr double kFootHeight = 0.145;
 static constexpr double kNotesHeight = 0.25;
+
+bool showSame(const QScreen& one, const QScreen& other) {
+    return &one == &other || one.geometry().intersects(other.geometry());
+}
 
 KeyHints::KeyHints(const ViewState& view, const LessonPlayer& lessons) : view_(view), lessons_(lessons) {
     connect(&lessons, &LessonPlayer::opened, this, [this] { update(); });
@@ -75,7 +80,17 @@ std::vector<scene::KeyHint> KeyHints::keys() const {
                 {"G", tr("again, slowly").toStdString()},
                 {QKeySequence(Qt::CTRL | Qt::Key_R).toString(QKeySequence::NativeText).toStdString(),
                  tr("start again").toStdString()},
-                {".", tr("black").toStdString()},
+                {"B", tr("black").toStdString()},
+                close};
+    if (hasLectureKeys_)
+        return {{"→", tr("next").toStdString()},
+                {keyName(Qt::SHIFT | Qt::Key_A).chopped(1).toStdString() + "→", tr("one event").toStdString()},
+                {"B", tr("black").toStdString()},
+                {"S", tr("stop leader").toStdString()},
+                {"P", tr("partition").toStdString()},
+                {":", tr("command").toStdString()},
+                {"Q", tr("who can win").toStdString()},
+                {"?", tr("legend").toStdString()},
                 close};
     return {{tr("Page Down").toStdString(), tr("next").toStdString()},
             {tr("Space").toStdString(), tr("play/pause").toStdString()},
@@ -198,7 +213,7 @@ void PresentationWindow::connectMenus() {
     connect(menus_, &ActionMenus::partitionWanted, stage_, &StageView::startPartition);
 }
 
-bool PresentationWindow::coversControls() const { return screen() == controls_.screen(); }
+bool PresentationWindow::coversControls() const { return showSame(*screen(), *controls_.screen()); }
 
 void PresentationWindow::follow() {
     own_.select(view_.selected());
@@ -412,10 +427,16 @@ void PresentationWindow::toggleBlack() {
 }
 
 void PresentationWindow::showOn(QScreen* screen) {
+    // Wayland is told the screen only when a window becomes full-screen.
+    if (isVisible() && (screen != this->screen() || geometry() != screen->geometry())) {
+        hide();
+        setWindowState(Qt::WindowNoState);
+    }
     setGeometry(screen->geometry());
     create();
     windowHandle()->setScreen(screen);
     showFullScreen();
+    raise();
     activateWindow();
 }
 
@@ -439,6 +460,15 @@ bool PresentationWindow::takeEnter() {
     if (isLecture)
         emit nextWanted();
     return isLecture || lessons_.takeEnter();
+}
+
+/// Up and Down turn the screens of a lecture, except where they choose a line or an earlier command.
+bool PresentationWindow::needsKey(const QObject& receiver, const QKeyEvent& key) const {
+    const auto* widget = qobject_cast<const QWidget*>(&receiver);
+    if (!widget || (key.key() != Qt::Key_Up && key.key() != Qt::Key_Down) || (key.modifiers() & ~Qt::KeypadModifier))
+        return false;
+    return widget->testAttribute(Qt::WA_InputMethodEnabled) ||
+           (panel_ && place_ == Place::instead && (panel_ == widget || panel_->isAncestorOf(widget)));
 }
 
 /// A dialog of the main window would open behind this window, where nobody sees it.
@@ -478,6 +508,14 @@ bool PresentationWindow::eventFilter(QObject* watched, QEvent* event) {
         auto* shown = static_cast<QWidget*>(watched);
         if (shown->windowType() == Qt::Dialog && shown->parentWidget() && shown->parentWidget()->window() == &controls_)
             raiseAbove(*shown);
+    }
+    if (event->type() == QEvent::ShortcutOverride && isVisible()) {
+        const QKeyEvent& key = *static_cast<QKeyEvent*>(event);
+        if (needsKey(*watched, key))
+            event->accept();
+        // Otherwise the stage takes the full stop to move along a log.
+        else if (key.key() == Qt::Key_Period && qobject_cast<StageView*>(watched))
+            return true;
     }
     if (watched != stage_ && watched != logs_->viewport())
         return QWidget::eventFilter(watched, event);

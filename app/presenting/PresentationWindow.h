@@ -23,6 +23,9 @@
 /// The stage on a projector.
 namespace raftarium {
 
+/// Whether two screens are the same, or one mirrors the other.
+bool showSame(const QScreen& one, const QScreen& other);
+
 /// A row of key hints that fades out when the mouse has not moved for a while.
 class KeyHints : public QWidget {
     Q_OBJECT
@@ -33,6 +36,10 @@ public:
 
     /// Shows the keys for some seconds.
     void wake();
+    void setLectureKeys(bool hasThem) {
+        hasLectureKeys_ = hasThem;
+        update();
+    }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -45,6 +52,7 @@ private:
     QVariantAnimation fading_;
     QTimer idleTimer_;
     double opacity_ = 1;
+    bool hasLectureKeys_ = false;
 };
 
 /// Shows the stage, and optionally the logs, full-screen in large type with the caption or the sentence, while the
@@ -66,6 +74,8 @@ public:
     [[nodiscard]] ActionMenus& menus() { return *menus_; }
     /// Whether the presenter has no other screen, and sees what the audience sees.
     [[nodiscard]] bool coversControls() const;
+    /// Says that the arrows turn the screens of a lecture.
+    void setLectureKeys(bool hasThem) { hints_->setLectureKeys(hasThem); }
     /// Shows the presenter's notes below the stage; empty ones take no room.
     void setNotes(const QString& notes);
     /// Shows a title above the stage. A broken promise takes its place.
@@ -121,6 +131,7 @@ private:
     bool paintHeading();
     void escape();
     bool takeEnter();
+    [[nodiscard]] bool needsKey(const QObject& receiver, const QKeyEvent& key) const;
     void raiseAbove(QWidget& dialog);
 
     const Session& session_;

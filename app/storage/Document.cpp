@@ -173,14 +173,17 @@ raft::Scenario Document::recording() const {
     whole.bookmarks = std::move(recording.bookmarks);
     whole.outcome = std::move(recording.outcome);
     whole.waypoints = std::move(recording.waypoints);
+    whole.ends.clear();
     whole.view = scene::withMoment(view(QByteArray::fromStdString(whole.view)).toStdString(), session_.timeline());
     return whole;
 }
 
+raft::Scenario Document::recordingWithEnds() const { return raft::withEnds(recording(), session_.timeline()); }
+
 raft::Expected<QByteArray> Document::text() const { return contentFor({}).map(&QByteArray::fromStdString); }
 
 raft::Expected<std::string> Document::contentFor(const QString& /*path*/) const {
-    return raft::writeRecording(recording());
+    return raft::writeRecording(recordingWithEnds());
 }
 
 void Document::noteChange() {

@@ -80,8 +80,10 @@ public:
     /// Opens the run of a lesson, with at least `events` events known. The learner's actions in it are not worth
     /// saving.
     void openLesson(const raft::Scenario& scenario, raft::EventIndex events);
-    /// The run with all of its file's metadata.
+    /// The run up to its last actions, with all of its file's metadata.
     [[nodiscard]] raft::Scenario recording() const;
+    /// The same as far as it was played, which is what is saved and exported.
+    [[nodiscard]] raft::Scenario recordingWithEnds() const;
     /// The run as file content; an error if it exceeds the file size limit.
     [[nodiscard]] raft::Expected<QByteArray> text() const;
 

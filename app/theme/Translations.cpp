@@ -5,70 +5,53 @@
 #include "widgets/text/Languages.h"
 
 #include <QCoreApplication>
-#include <QLibraryInfo>
 #include <QLocale>
+#include <QScopedValueRollback>
 #include <QTranslator>
 
-// Qt asks the most recently installed translator first.
+// Qt has one list of translators for all threads. Ours is the only one in it, and asks the language of the caller.
 
 namespace raftarium {
 
 namespace {
 
-/// Takes the texts that name keys from the translators before it, and puts the keys of a Mac into them.
-class MacKeysTranslator final : public QTranslator {
+class ThreadTranslator final : public QTranslator {
 public:
-    MacKeysTranslator(QList<QTranslator*> others, QObject* parent) : QTranslator(parent), others_(std::move(others)) {}
+    using QTranslator::QTranslator;
 
     [[nodiscard]] bool isEmpty() const override { return false; }
 
     QString translate(const char* context, const char* source, const char* comment, int count) const override {
-        // QShortcut has Qt's own names of keys.
-        if (!namesPcKeys(source) || qstrcmp(context, "QShortcut") == 0)
-            return {};
-        QString text;
-        for (auto each = others_.rbegin(); text.isEmpty() && each != others_.rend(); ++each)
-            text = (*each)->translate(context, source, comment, count);
+        const std::shared_ptr<const Language> language = Language::ofThisThread();
+        QString text = language ? language->translate(context, source, comment, count) : QString();
+        // Qt would write the number in the program's locale.
+        if (language && count >= 0)
+            text.replace(QLatin1String("%Ln"), language->locale().toString(count));
+        // QShortcut has Qt's own names of keys, and `macKeyNames` asks for ours.
+        thread_local bool isAskedForNames = false;
+        if (!hasMacKeyboard() || isAskedForNames || !namesPcKeys(source) || qstrcmp(context, "QShortcut") == 0)
+            return text;
+        const QScopedValueRollback<bool> asking(isAskedForNames, true);
         if (text.isEmpty())
             text = QString::fromUtf8(source);
-        for (const auto& [pc, mac] : names_)
+        for (const auto& [pc, mac] : macKeyNames())
             text.replace(pc, mac);
         return text;
     }
-
-private:
-    QList<QTranslator*> others_;
-    QList<std::pair<QString, QString>> names_ = macKeyNames();
 };
 
 } // namespace
-
-static QList<QTranslator*> translators() {
-    return QCoreApplication::instance()->findChildren<QTranslator*>(QString(), Qt::FindDirectChildrenOnly);
-}
 
 static QLocale localeOf(const QString& language) { return language.isEmpty() ? QLocale::system() : QLocale(language); }
 
 void setLanguage(const QString& language) {
     QCoreApplication* application = QCoreApplication::instance();
-    // The last one uses the others.
-    for (QList<QTranslator*> old = translators(); !old.isEmpty();)
-        delete old.takeLast();
     QLocale::setDefault(localeOf(language));
-    const auto install = [application](const QLocale& locale, const QString& name, const QString& folder) {
-        auto* translator = new QTranslator(application);
-        if (translator->load(locale, name, QStringLiteral("_"), folder))
-            QCoreApplication::installTranslator(translator);
-        else
-            delete translator;
-    };
-    const QString folder = QStringLiteral(":/translations");
-    const QString name = QStringLiteral("raftarium");
-    install(QLocale(QLocale::English), name, folder);
-    install(QLocale(), QStringLiteral("qtbase"), QLibraryInfo::path(QLibraryInfo::TranslationsPath));
-    install(QLocale(spokenLanguage()), name, folder);
-    if (hasMacKeyboard())
-        QCoreApplication::installTranslator(new MacKeysTranslator(translators(), application));
+    Language::setForProgram(std::make_shared<const Language>(QLocale()));
+    if (!application->findChild<QTranslator*>(QString(), Qt::FindDirectChildrenOnly))
+        QCoreApplication::installTranslator(new ThreadTranslator(application));
+    else
+        QCoreApplication::postEvent(application, new QEvent(QEvent::LanguageChange));
 }
 
 bool setLegibleLanguage(const QString& language) {

@@ -6,6 +6,7 @@
 #include "app/storage/Settings.h"
 #include "app/window/FootBar.h"
 #include "app/window/MainMenus.h"
+#include "app/window/NoticeBar.h"
 #include "app/window/Pages.h"
 #include "app/window/ProjectorPanels.h"
 #include "app/window/Searches.h"
@@ -14,6 +15,7 @@
 #include "app/window/WindowPanels.h"
 #include "widgets/controls/DialogBehaviour.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/lessons/LectureNotices.h"
 #include "widgets/text/EditWords.h"
 #include "widgets/text/JoinedText.h"
 #include "widgets/views/reasons/GlossaryTips.h"
@@ -44,7 +46,9 @@ MainWindow::MainWindow(Workspace& work)
     setMinimumSize(640, 400);
     setContextMenuPolicy(Qt::NoContextMenu);
     setCentralWidget(new QWidget);
-    makeColumn(centralWidget(), {}, 0)->addWidget(panels_, 1);
+    auto* column = makeColumn(centralWidget(), {}, 0);
+    column->addWidget(makeNoticeBar());
+    column->addWidget(panels_, 1);
     setAcceptDrops(true);
     new DialogBehaviour(this);
     qApp->installEventFilter(new GlossaryTips(this));
@@ -85,6 +89,25 @@ MainWindow::~MainWindow() {
         for (const QObject* part : parts)
             each->disconnect(part);
     }
+}
+
+QWidget* MainWindow::makeNoticeBar() {
+    auto* bar = new NoticeBar;
+    connect(bar, &NoticeBar::confirmWanted, &work_.lecture, &LectureDocument::confirm);
+    connect(&files_, &FileCommands::noticesFound, bar,
+            [bar](const QString& path, const std::vector<raft::FileNotice>& notices) {
+                bar->setNotices(path, notices, false);
+            });
+    // Queued, because the lecture gets its path only after it has said that it is open.
+    connect(
+        &work_.lecture, &LectureDocument::opened, bar,
+        [bar, &lecture = work_.lecture] {
+            const bool hasFile = lecture.lecture().source != nullptr;
+            bar->setNotices(lecture.path(), hasFile ? noticesOf(lecture.lecture()) : std::vector<raft::FileNotice>(),
+                            true);
+        },
+        Qt::QueuedConnection);
+    return bar;
 }
 
 void MainWindow::connectWork() {

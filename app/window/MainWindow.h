@@ -78,6 +78,7 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
+    QWidget* makeNoticeBar();
     void connectWork();
     void showTitle();
 

@@ -273,7 +273,7 @@ void WelcomePage::readLibrary() {
 void WelcomePage::readLectures() {
     for (const QString& name : shippedLectureNames()) {
         const raft::Lecture lecture = outlineOfLecture(name);
-        const QString about = QString::fromStdString(raft::withoutMarkup(lecture.about.front()));
+        const QString about = QString::fromStdString(raft::withoutMarkup(lecture.about.paragraphs.front()));
         QStringList lines;
         for (const raft::Example& each : lecture.examples)
             lines += QString::fromStdString(each.title);

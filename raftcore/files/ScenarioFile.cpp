@@ -74,6 +74,8 @@ public:
         readBranches();
         if (const auto bookmarks = object_.find("bookmarks"))
             readBookmarks(*bookmarks);
+        if (const auto ends = object_.find("ends"))
+            readEnds(*ends);
         if (const auto view = object_.find("view"))
             readView(*view);
         if (const auto outcome = object_.find("outcome"))
@@ -256,6 +258,15 @@ private:
             value.refuse(QT_TRANSLATE_NOOP("text", "allowed: an object"));
         else if (!value.json().empty())
             scenario_.view = spaced(value.json());
+    }
+
+    /// An older program keeps this field as it is, even if it removes a branch. So an unknown name is no error.
+    void readEnds(const JsonValue& value) {
+        for (const auto& [name, end] :
+             value.members(QT_TRANSLATE_NOOP("text", "allowed: an object of branches and their numbers of events"))) {
+            if (const auto events = end.integer(0, kMaximumSeed); events && names_.contains(name))
+                scenario_.ends[name] = *events;
+        }
     }
 
     void readOutcome(const JsonValue& value) {

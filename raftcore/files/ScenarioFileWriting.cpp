@@ -127,6 +127,8 @@ Json fileJson(const Scenario& scenario) {
         json["branches"] = branchesJson(scenario.branches);
     if (!scenario.bookmarks.empty())
         json["bookmarks"] = bookmarksJson(scenario.bookmarks);
+    for (const auto& [branch, end] : scenario.ends)
+        json["ends"][branch] = end;
     if (!scenario.view.empty())
         json["view"] = ownJson(scenario.view);
     for (const auto& [branch, hash] : scenario.outcome)

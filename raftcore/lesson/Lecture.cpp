@@ -31,14 +31,43 @@ std::vector<Example> examplesOf(const std::vector<Stop>& stops) {
             example.lesson.parts = {{lesson.parts[stop.part].scenario, lesson.parts[stop.part].seed}};
             if (stop.part + stop.step > 0) {
                 example.lesson.aim.clear();
-                example.lesson.notes.clear();
+                example.lesson.opening = {};
             }
+            example.problem = stop.lesson->parts[stop.part].problem;
             examples.push_back(std::move(example));
         }
         examples.back().lesson.parts.front().steps.push_back(stepAtEvents(stop));
         last = &stop;
     }
     return examples;
+}
+
+bool Example::hasProblem() const {
+    const auto misfits = [](const LessonStep& step) {
+        return !step.problem.empty() || std::any_of(step.questions.begin(), step.questions.end(),
+                                                    [](const Question& each) { return !each.problem.empty(); });
+    };
+    return !problem.empty() ||
+           (hasSteps() && std::any_of(lesson.parts.front().steps.begin(), lesson.parts.front().steps.end(), misfits));
+}
+
+Example withoutMisfits(Example example) {
+    if (!example.hasSteps())
+        return example;
+    std::vector<LessonStep>& steps = example.lesson.parts.front().steps;
+    std::erase_if(steps, [](const LessonStep& step) { return !step.problem.empty(); });
+    for (LessonStep& step : steps)
+        std::erase_if(step.questions, [](const Question& question) { return !question.problem.empty(); });
+    if (steps.empty())
+        steps.emplace_back();
+    return example;
+}
+
+TextSlide openingOf(const Example& example) {
+    TextSlide opening = example.lesson.opening;
+    if (!example.lesson.aim.empty())
+        opening.paragraphs.insert(opening.paragraphs.begin(), literalLine(example.lesson.aim));
+    return opening;
 }
 
 std::shared_ptr<const PlayedLesson> playedOf(const Example& example) {
@@ -98,7 +127,16 @@ std::vector<Example> withEndingsApart(const Example& example) {
 }
 
 Example titleOf(const Lecture& lecture) {
-    return {.title = lecture.title, .notes = lecture.notes, .slide = TextSlide{lecture.about}};
+    return {.title = lecture.title, .notes = lecture.notes, .slide = lecture.about};
+}
+
+std::vector<std::string> picturesOf(const Lecture& lecture) {
+    std::vector<std::string> all = lecture.about.pictures;
+    for (const Example& example : lecture.examples) {
+        const std::vector<std::string>& own = example.slide ? example.slide->pictures : example.lesson.opening.pictures;
+        all.insert(all.end(), own.begin(), own.end());
+    }
+    return all;
 }
 
 Scenario spareRun() {
@@ -114,7 +152,7 @@ Scenario spareRun() {
 void forEachText(Lecture& lecture, const std::function<void(std::string&)>& change) {
     change(lecture.title);
     change(lecture.notes);
-    std::for_each(lecture.about.begin(), lecture.about.end(), change);
+    std::for_each(lecture.about.paragraphs.begin(), lecture.about.paragraphs.end(), change);
     for (Example& example : lecture.examples) {
         change(example.title);
         change(example.notes);

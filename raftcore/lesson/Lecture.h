@@ -29,10 +29,14 @@ struct Example {
     std::set<std::string> endings{};
     /// If this is set, there is no run.
     std::optional<TextSlide> slide{};
+    /// Why its author should look at its run again, for example after changing it in a text editor; usually empty.
+    Text problem{};
 
     bool operator==(const Example&) const = default;
 
     [[nodiscard]] bool hasSteps() const { return !lesson.parts.empty(); }
+    /// Whether its run, one of its steps or one of their questions has a problem.
+    [[nodiscard]] bool hasProblem() const;
     [[nodiscard]] bool presents(const BranchInfo& branch) const {
         return branch.id == kMainBranch ||
                (hasSteps() ? endings.contains(branch.name) : !whatIfs.contains(branch.name));
@@ -44,20 +48,31 @@ struct LectureSource;
 struct Lecture {
     std::string title{};
     std::vector<Example> examples{};
-    /// Paragraphs below the title.
-    std::vector<std::string> about{};
+    /// What stands below the title.
+    TextSlide about{};
     /// The file that it was read from, so that saving can keep what was not changed; null for a new lecture.
     std::shared_ptr<const LectureSource> source{};
     /// The presenter's notes for the title.
     std::string notes{};
     /// Where the paths of its pictures begin.
     std::string folder{};
+    /// Its author has confirmed how the file is read, so saving adds the line with its kind and format.
+    bool isConfirmed = false;
 
     bool operator==(const Lecture&) const = default;
 };
 
+/// The example without the steps and questions that do not fit its run: a class must not get a wrong answer.
+Example withoutMisfits(Example example);
+
+/// What is shown before an example's run: its aim, and what stands above its scenario. Often empty.
+TextSlide openingOf(const Example& example);
+
 /// The lecture's title, with its paragraphs and notes, as a text slide.
 Example titleOf(const Lecture& lecture);
+
+/// The paths of the pictures on all its slides.
+std::vector<std::string> picturesOf(const Lecture& lecture);
 
 /// Five servers with a leader. A text slide has this run behind it, for a presenter who is asked “what if?”.
 Scenario spareRun();

@@ -68,41 +68,79 @@ void followChangedRun(LessonPart& part, EventIndex shared, const Timeline& timel
         stepAt(part, 0);
 }
 
-static std::string plainPoint(const std::string& paragraph) {
-    return withoutMarkup(paragraph.substr(paragraph.starts_with("- ") ? 2 : 0));
+static std::string typedParagraph(const std::string& paragraph) {
+    SlideBlock block = slideBlockOf(paragraph);
+    if (block.marker == "-")
+        block.marker.clear();
+    if (block.isText())
+        block.text = withoutMarkup(block.text);
+    for (std::vector<std::string>& row : block.rows)
+        std::transform(row.begin(), row.end(), row.begin(), withoutMarkup);
+    return paragraphOf(block);
 }
 
 std::string linesOf(const TextSlide& slide) {
-    std::string lines;
-    for (const std::string& paragraph : slide.paragraphs)
-        lines += (lines.empty() ? "" : "\n") + plainPoint(paragraph);
-    return lines;
+    std::vector<std::string> lines(slide.paragraphs.size());
+    std::transform(slide.paragraphs.begin(), slide.paragraphs.end(), lines.begin(), typedParagraph);
+    return listOf(lines, "\n");
+}
+
+/// Takes one line, or all those of code or a table.
+static std::string_view takeTypedParagraph(std::string_view& lines) {
+    const std::string_view all = lines;
+    const std::string_view first = takeUntil(lines, '\n');
+    const std::string_view begin = trimmed(first);
+    const std::string_view fence = begin.substr(0, begin.find_first_not_of('`'));
+    const bool isTable = begin.starts_with('|') && isTableRule(lines.substr(0, lines.find('\n')));
+    for (std::string_view rest = lines; !rest.empty() && (isTable || fence.size() >= 3);) {
+        const std::string_view line = trimmed(takeUntil(rest, '\n'));
+        if (isTable ? !trimmed(rest).starts_with('|') : line == fence) {
+            lines = rest;
+            return all.substr(0, static_cast<std::size_t>(line.data() + line.size() - all.data()));
+        }
+    }
+    return first.substr(0, first.find_last_not_of(" \r") + 1);
+}
+
+/// `old` is what the block was made from, if anything.
+static SlideBlock withMarkupOf(const SlideBlock& old, SlideBlock typed) {
+    if (typed.isText())
+        typed.text = withMarkupOf(old.isText() ? old.text : "", typed.text);
+    // Markdown would do the same to the indentation of code.
+    replaceAll(typed.text, "\t", "    ");
+    for (std::size_t row = 0; row < typed.rows.size(); ++row) {
+        for (std::size_t column = 0; column < typed.columns.size(); ++column) {
+            const bool wasThere = row < old.rows.size() && column < old.columns.size();
+            typed.rows[row][column] = withMarkupOf(wasThere ? old.rows[row][column] : "", typed.rows[row][column]);
+        }
+    }
+    return typed;
 }
 
 void setLines(TextSlide& slide, std::string_view lines) {
     std::vector<std::string_view> typed;
     while (!lines.empty()) {
-        if (const std::string_view line = trimmed(takeUntil(lines, '\n')); !line.empty())
-            typed.push_back(line);
+        if (const std::string_view paragraph = takeTypedParagraph(lines); !paragraph.empty())
+            typed.push_back(paragraph);
     }
     const std::vector<std::string> before = std::exchange(slide.paragraphs, {});
+    const bool isInPlace = typed.size() == before.size();
     for (const std::string_view line : typed) {
         const auto same = std::find_if(before.begin(), before.end(),
-                                       [line](const std::string& each) { return plainPoint(each) == line; });
+                                       [line](const std::string& each) { return typedParagraph(each) == line; });
         if (same != before.end()) {
             slide.paragraphs.push_back(*same);
             continue;
         }
-        const std::size_t marker = markerLength(line);
-        const auto old = typed.size() == before.size() ? slide.paragraphs.size() : likelyOriginal(before, line);
-        const std::string words =
-            withMarkupOf(old ? before[*old].substr(markerLength(before[*old])) : "", line.substr(marker));
-        const bool wasProse = typed.size() == before.size() && markerLength(before[slide.paragraphs.size()]) == 0;
-        if (marker > 0 && isDigit(line.front()))
-            slide.paragraphs.push_back(number(leadingNumber(line)) + ". " + words);
-        else
-            slide.paragraphs.push_back(wasProse && marker == 0 ? words : "- " + words);
+        const auto position = isInPlace ? slide.paragraphs.size() : likelyOriginal(before, line);
+        const SlideBlock old = position ? slideBlockOf(before[*position]) : SlideBlock();
+        SlideBlock block = withMarkupOf(old, slideBlockOf(line));
+        if (block.kind == SlideBlock::Kind::prose && !(isInPlace && old.kind == SlideBlock::Kind::prose))
+            block.marker = "-";
+        if (block.kind != SlideBlock::Kind::code || block.text.find_first_not_of(" \t\n") != std::string::npos)
+            slide.paragraphs.push_back(paragraphOf(block));
     }
+    tidyLists(slide.paragraphs);
 }
 
 } // namespace raft

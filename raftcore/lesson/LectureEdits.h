@@ -22,7 +22,7 @@ void setReason(Question& question, std::size_t right, const std::string& reason)
 /// bookmarks of the new main branch take their place.
 void followChangedRun(LessonPart& part, EventIndex shared, const Timeline& timeline);
 
-/// A line for each paragraph, without the dashes of points.
+/// A line for each paragraph, without the dashes of points. Code and tables have their lines of Markdown.
 std::string linesOf(const TextSlide& slide);
 /// The opposite. Words that have not changed keep their markup, and a new line is a point.
 void setLines(TextSlide& slide, std::string_view lines);

@@ -65,18 +65,13 @@ bool isIntroduction(const Lesson& lesson) {
     });
 }
 
-std::size_t markerLength(std::string_view line) {
-    const std::size_t digits = std::min(line.find_first_not_of("0123456789"), line.size());
-    return line.substr(digits).starts_with(digits > 0 ? ". " : "- ") ? digits + 2 : 0;
-}
-
 void forEachText(Lesson& lesson, const std::function<void(std::string&)>& change) {
     change(lesson.title);
     change(lesson.aim);
     if (!lesson.section.empty())
         change(lesson.section);
-    for (std::string& note : lesson.notes)
-        change(note);
+    for (std::string& paragraph : lesson.opening.paragraphs)
+        change(paragraph);
     for (LessonPart& part : lesson.parts) {
         for (LessonStep& step : part.steps) {
             change(step.text);
@@ -141,7 +136,11 @@ static bool needsEscape(char before, char sign, std::string_view rest) {
     case '_':
         return !isInWord(before) || !isInWord(after);
     case '\\':
-        return after == '\0' || isPunctuation(after);
+        return after == '\0' || isPunctuation(after) || rest.starts_with("note{");
+    case '%': // Obsidian's comments
+        return before == '%' || after == '%';
+    case '[': // Obsidian's pictures
+        return before == '!' && after == '[';
     case '(':
         return before == ']';
     case '{': // an action begins so, and Pandoc's name for a heading

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/history/scenario/Scenario.h"
+#include "raftcore/lesson/TextSlide.h"
 
 #include <functional>
 #include <optional>
@@ -93,6 +94,8 @@ struct Question {
     /// For the kind `answers`, the options; for the others, the right answer first, then wrong ones.
     std::vector<Choice> choices{};
     std::size_t line = 0;
+    /// Why it does not fit its run, once that was played; usually empty.
+    Text problem{};
     bool operator==(const Question&) const = default;
 };
 
@@ -127,6 +130,8 @@ struct LessonStep {
     /// The presenter's private notes, as plain text.
     std::string notes{};
     std::size_t line = 0;
+    /// Why it does not fit its run, once that was played; usually empty.
+    Text problem{};
     bool operator==(const LessonStep&) const = default;
 };
 
@@ -159,24 +164,12 @@ struct Lesson {
     std::uint32_t minutes = 0;
     /// What to read before, as in "§5.1".
     std::string section{};
-    /// Paragraphs for the learner, before the first step.
-    std::vector<std::string> notes{};
+    /// What the learner reads before the first step.
+    TextSlide opening{};
     std::vector<LessonPart> parts{};
     std::size_t line = 0;
     bool operator==(const Lesson&) const = default;
 };
-
-/// What a section of a lecture without a run shows.
-struct TextSlide {
-    /// With the markup of a step's text. A point begins with "- " or with its number.
-    std::vector<std::string> paragraphs{};
-    /// The path of a picture, as the file has it; can be empty.
-    std::string picture{};
-    bool operator==(const TextSlide&) const = default;
-};
-
-/// The length of the "- " or "12. " that a line begins with; 0 if there is none.
-std::size_t markerLength(std::string_view line);
 
 /// Whether the lesson is a challenge: a goal is all that it asks for.
 bool isChallenge(const Lesson& lesson);

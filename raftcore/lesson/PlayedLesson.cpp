@@ -51,9 +51,9 @@ std::vector<EventIndex> followUpsOf(const Scenario& scenario, const PersistentVe
 
 class PartPlay {
 public:
-    PartPlay(const LessonPart& part, const Scenario& scenario, std::vector<Error>& problems)
+    PartPlay(LessonPart& part, const Scenario& scenario, PlayedPart& played)
         : part_(part)
-        , problems_(problems)
+        , problems_(played.problems)
         , timeline_(scenario.cluster) {
         const RunResult result = run(scenario, timeline_, WhenRefuted::keepRunning);
         for (const Error& problem : result.problems)
@@ -63,25 +63,38 @@ public:
         followUps_ = followUpsOf(scenario, timeline_.history().actions());
         if (scenario.cluster.seed != part.seed)
             add(part.line, {QT_TRANSLATE_NOOP("text", "the scenario's seed is %1"), {number(scenario.cluster.seed)}});
+        noteProblemSince(0, played.problem);
+        if (result.status == RunStatus::refuted && scenario.isRecorded()) {
+            played.state = PlayedPart::State::changed;
+            played.problem = QT_TRANSLATE_NOOP("text", "this run was changed after its steps were written");
+        } else if (result.status == RunStatus::good || result.status == RunStatus::refuted) {
+            played.state = PlayedPart::State::playable;
+        }
     }
 
     std::vector<PlayedStep> steps() {
         std::vector<PlayedStep> played;
-        for (const LessonStep& step : part_.steps) {
+        for (LessonStep& step : part_.steps) {
+            const std::size_t before = problems_.size();
             const auto at = findMoment(timeline_, step.moment, now_, shown_, followUps_);
             if (!at) {
                 add(step.line, {QT_TRANSLATE_NOOP("text", "after %1 events, the step's moment never comes"),
                                 {number(std::max(now_, shown_))}});
-                played.push_back({now_, std::vector<PlayedQuestion>(step.questions.size())});
+                noteProblemSince(before, step.problem);
+                played.push_back({now_, std::vector(step.questions.size(), PlayedQuestion{now_, now_})});
                 continue;
             }
             now_ = *at;
             checkHighlights(step);
             checkAction(step);
             checkGoal(step);
+            noteProblemSince(before, step.problem);
             played.push_back({now_, {}});
-            for (const Question& question : step.questions)
+            for (Question& question : step.questions) {
+                const std::size_t beforeQuestion = problems_.size();
                 played.back().questions.push_back(ask(question));
+                noteProblemSince(beforeQuestion, question.problem);
+            }
         }
         return played;
     }
@@ -104,12 +117,19 @@ public:
                       [&](const ScenarioBookmark& each) { return each.branch != main || each.event > now_; });
         rest.outcome.clear();
         rest.waypoints.clear();
+        rest.ends.clear();
         return rest;
     }
 
 private:
     void add(std::size_t line, Text problem, Text allowed = {}) {
         problems_.push_back({lineName(line), std::move(problem), std::move(allowed)});
+    }
+
+    /// An earlier problem stays: it was found with the moments as their author wrote them.
+    void noteProblemSince(std::size_t count, Text& problem) const {
+        if (problems_.size() > count && problem.empty())
+            problem = problems_[count].problem;
     }
 
     PlayedQuestion ask(const Question& question) {
@@ -173,7 +193,7 @@ private:
         timeline_.go(end);
     }
 
-    const LessonPart& part_;
+    LessonPart& part_;
     std::vector<Error>& problems_;
     Timeline timeline_;
     std::vector<EventIndex> followUps_;
@@ -277,24 +297,29 @@ std::string answerText(const Question& question, const PlayedQuestion& played) {
     return (question.kind == QuestionKind::server ? "S" : "") + valueText(played.answer);
 }
 
+static PlayedPart playPart(LessonPart& part, const ScenarioFinder& find) {
+    PlayedPart played;
+    auto scenario = find(part);
+    if (!scenario) {
+        for (const Error& error : scenario.error())
+            played.problems.push_back({lineName(part.line) + ", " + part.scenario, error.problem, error.allowed});
+        played.scenario = played.shown = std::make_shared<const Scenario>();
+        return played;
+    }
+    PartPlay playing(part, *scenario, played);
+    played.steps = playing.steps();
+    const bool endsWithGoal = !part.steps.empty() && part.steps.back().goal;
+    auto rest = endsWithGoal ? playing.withoutRest(*scenario) : std::nullopt;
+    played.scenario = std::make_shared<const Scenario>(std::move(*scenario));
+    played.shown = rest ? std::make_shared<const Scenario>(std::move(*rest)) : played.scenario;
+    return played;
+}
+
 PlayedLesson play(Lesson lesson, const ScenarioFinder& find, std::vector<Error>& problems) {
     PlayedLesson played{std::move(lesson), {}};
-    for (const LessonPart& part : played.lesson.parts) {
-        auto scenario = find(part);
-        if (!scenario) {
-            for (const Error& error : scenario.error())
-                problems.push_back({lineName(part.line) + ", " + part.scenario, error.problem, error.allowed});
-            const auto none = std::make_shared<const Scenario>();
-            played.parts.push_back({none, {}, none});
-            continue;
-        }
-        PartPlay playing(part, *scenario, problems);
-        std::vector<PlayedStep> steps = playing.steps();
-        const bool endsWithGoal = !part.steps.empty() && part.steps.back().goal;
-        auto rest = endsWithGoal ? playing.withoutRest(*scenario) : std::nullopt;
-        auto whole = std::make_shared<const Scenario>(std::move(*scenario));
-        auto shown = rest ? std::make_shared<const Scenario>(std::move(*rest)) : whole;
-        played.parts.push_back({std::move(whole), std::move(steps), std::move(shown)});
+    for (LessonPart& part : played.lesson.parts) {
+        const PlayedPart& result = played.parts.emplace_back(playPart(part, find));
+        problems.insert(problems.end(), result.problems.begin(), result.problems.end());
     }
     return played;
 }

@@ -36,6 +36,13 @@ struct PlayedPart {
     std::vector<PlayedStep> steps{};
     /// The run as learners get it: up to the goal of its last step, if there is one. The rest is a solution.
     std::shared_ptr<const Scenario> shown{};
+    /// A lecture can still show a run that is `playable`. One that is `changed` no longer comes to what was recorded.
+    enum class State : std::uint8_t { unplayable, playable, changed };
+    State state = State::unplayable;
+    /// What is wrong with the run itself; usually empty.
+    Text problem{};
+    /// The same, and what is wrong with its steps, each with its line.
+    std::vector<Error> problems{};
 };
 
 /// A lesson, with the results for each of its parts, steps and questions.
@@ -48,7 +55,8 @@ struct PlayedLesson {
 using ScenarioFinder = std::function<tl::expected<Scenario, std::vector<Error>>(const LessonPart& part)>;
 
 /// Plays all runs of a lesson. Every problem is added to `problems`, with its line: a moment that never comes, a
-/// mistake in an expression, or not exactly one right answer. The result is then incomplete.
+/// mistake in an expression, or not exactly one right answer. Its step or question gets it too, and has no valid
+/// result.
 PlayedLesson play(Lesson lesson, const ScenarioFinder& find, std::vector<Error>& problems);
 
 /// The first matching moment of a timeline after `since` events, and not before `notBefore`; nothing if none comes.

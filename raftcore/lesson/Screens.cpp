@@ -15,20 +15,30 @@ EventIndex Screens::endOf(BranchId branch) const {
     return end;
 }
 
+Text Screens::problemOf(const Screen& screen) const {
+    if (screen.hasQuestion() && !questionOf(screen).problem.empty())
+        return questionOf(screen).problem;
+    return screen.hasStep() ? stepOf(screen).problem : Text();
+}
+
 /// A step asks all its questions before the run goes on, so that no answer gives another away.
-static void addStepScreens(Screens& screens, std::size_t position) {
+static void addStepScreens(Screens& screens, std::size_t position, Misfits misfits) {
     const LessonStep& step = screens.played->lesson.parts.front().steps[position];
+    if (misfits == Misfits::leftOut && !step.problem.empty())
+        return;
     const PlayedStep& played = screens.played->parts.front().steps[position];
     const auto add = [&](Screen::Kind kind, EventIndex events, std::size_t question) {
         screens.all.push_back({kind, {kMainBranch, events, 0}, {}, step.notes, {}, position, question});
     };
-    if (step.questions.empty())
-        add(Screen::Kind::step, played.at, 0);
     std::multimap<EventIndex, std::size_t> answers;
     for (std::size_t i = 0; i < step.questions.size(); ++i) {
+        if (misfits == Misfits::leftOut && !step.questions[i].problem.empty())
+            continue;
         add(Screen::Kind::question, played.at, i);
         answers.emplace(played.questions[i].shown, i);
     }
+    if (answers.empty())
+        add(Screen::Kind::step, played.at, 0);
     for (const auto& [shown, question] : answers)
         add(Screen::Kind::answer, shown, question);
 }
@@ -45,14 +55,14 @@ static void addBookmarkScreens(Screens& screens, const Timeline& timeline, Branc
     }
 }
 
-Screens screensOf(const Example& example, const Timeline& timeline) {
+Screens screensOf(const Example& example, const Timeline& timeline, Misfits misfits) {
     if (example.slide)
         return {{{Screen::Kind::text, {}, example.title, {}, *example.slide}}};
     Screens screens;
     if (example.hasSteps()) {
         screens.played = playedOf(example);
         for (std::size_t i = 0; i < screens.played->parts.front().steps.size(); ++i)
-            addStepScreens(screens, i);
+            addStepScreens(screens, i, misfits);
     }
     if (screens.all.empty())
         screens.all.emplace_back();
@@ -60,10 +70,7 @@ Screens screensOf(const Example& example, const Timeline& timeline) {
         if (example.presents(branch) && (branch.id != kMainBranch || !example.hasSteps()))
             addBookmarkScreens(screens, timeline, branch.id);
     }
-    TextSlide opening{example.lesson.notes};
-    if (!example.lesson.aim.empty())
-        opening.paragraphs.insert(opening.paragraphs.begin(), literalLine(example.lesson.aim));
-    if (!opening.paragraphs.empty())
+    if (const TextSlide opening = openingOf(example); !opening.empty())
         screens.all.insert(screens.all.begin(),
                            Screen{Screen::Kind::text, screens.all.front().moment, example.title, {}, opening});
     return screens;

@@ -39,11 +39,16 @@ struct Screens {
     [[nodiscard]] const PlayedQuestion& answerOf(const Screen& screen) const {
         return played->parts.front().steps[screen.step].questions[screen.question];
     }
+    /// Why the screen's step or question does not fit the run; usually empty.
+    [[nodiscard]] Text problemOf(const Screen& screen) const;
     /// How many events of a branch its screens need.
     [[nodiscard]] EventIndex endOf(BranchId branch) const;
 };
 
+/// Steps and questions that do not fit their run are there for their author, but not for a class.
+enum class Misfits : std::uint8_t { kept, leftOut };
+
 /// The main branch, and then each other ending. `timeline` has the example's run.
-Screens screensOf(const Example& example, const Timeline& timeline);
+Screens screensOf(const Example& example, const Timeline& timeline, Misfits misfits = Misfits::kept);
 
 } // namespace raft

@@ -2,6 +2,12 @@
 raftarium_test_program(window_tests window_test_headers SHARDS 8
   LINKS tests_support_window)
 add_dependencies(window_tests victim)
+# Only with a private header can a test unplug a screen. It is skipped where that is missing.
+get_target_property(gui_headers Qt6::Gui INTERFACE_INCLUDE_DIRECTORIES)
+find_path(RAFTARIUM_QPA_HEADERS qpa/qplatformnativeinterface.h HINTS ${gui_headers} PATH_SUFFIXES ${Qt6_VERSION}/QtGui)
+if(RAFTARIUM_QPA_HEADERS)
+  target_include_directories(window_tests SYSTEM PRIVATE ${RAFTARIUM_QPA_HEADERS})
+endif()
 
 if(NOT QT_FEATURE_accessibility_atspi_bridge)
   raftarium_skipped(reader "this Qt was built without its bridge to screen readers")

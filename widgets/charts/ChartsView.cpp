@@ -362,9 +362,9 @@ void ChartsPage::contextMenuEvent(QContextMenuEvent* event) {
 }
 
 void ChartsPage::save() {
-    auto* dialog = makeSaveDialog(window(), tr("Save the data"), QStringLiteral("raftarium.csv"),
-                                  tr("Comma-separated values (*.csv)"), QStringLiteral("csv"));
-    connect(dialog, &QFileDialog::fileSelected, this, &ChartsPage::writeTo);
+    auto* dialog =
+        makeSaveDialog(this, tr("Save the data"), QStringLiteral("raftarium.csv"), tr("Comma-separated values (*.csv)"),
+                       QStringLiteral("csv"), [this](const QString& path) { writeTo(path); });
     dialog->open();
 }
 

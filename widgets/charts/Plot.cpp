@@ -3,6 +3,7 @@
 
 #include "widgets/paint/PicturePainter.h"
 #include "widgets/text/JoinedText.h"
+#include "widgets/text/Languages.h"
 #include "widgets/text/TimeWords.h"
 
 #include <QAreaSeries>
@@ -109,7 +110,7 @@ void RowsPlot::fill(const raft::Measures& measures, const raft::Cluster& cluster
             toQColor(isBlack ? theme.ink : scene::blended(scene::faded(theme.soft, 0.35), theme.panel)));
         areas_[i]->setPen(QPen(toQColor(theme.soft), 1.2));
         summary_ = clauses(
-            {summary_, rows[i].name + QLatin1Char(' ') + QLocale().toString(std::lround(rows[i].values.back()))});
+            {summary_, rows[i].name + QLatin1Char(' ') + spokenLocale().toString(std::lround(rows[i].values.back()))});
         labels_.push_back({rows[i].name, (static_cast<double>(i) + 0.6) / static_cast<double>(rows.size()), true});
     }
     setRange(0, static_cast<double>(std::max<std::size_t>(1, rows.size())));
@@ -152,7 +153,7 @@ static std::vector<TermBand> bandsOf(const raft::Measures& measures) {
 void TermPlot::fill(const raft::Measures& measures, const raft::Cluster& /*cluster*/, const scene::Theme& theme) {
     const std::vector<TermBand> bands = bandsOf(measures);
     const raft::Term term = bands.empty() ? 0 : bands.back().term;
-    summary_ = QLocale().toString(static_cast<qulonglong>(term));
+    summary_ = spokenLocale().toString(static_cast<qulonglong>(term));
     const double high = std::max(4.0, static_cast<double>(term) * 1.08);
     const double thick = high / 26;
     // Between its bands, an area of one colour has no height.

@@ -62,7 +62,7 @@ void DocumentDialogs::save(const Then& then, const Then& reload) const {
     const QString path = document_->path();
     if (path.isEmpty())
         return saveAs(then);
-    if (!document_->isFileReplaced())
+    if (!document_->isFileReplaced() || document_->mergeFile())
         return saveTo(path, then);
     emit document_->changesWanted();
     auto* box = makeMessageBox("changedFileQuestion", QMessageBox::Warning, tr("Changed file"),
@@ -89,9 +89,7 @@ QString DocumentDialogs::proposedPath(const QString& ending) const {
 void DocumentDialogs::saveAs(const Then& then, const QString& proposal) const {
     const Words said = words();
     auto* dialog = makeSaveDialog(window_, said.saving, proposal.isEmpty() ? proposedPath(said.ending) : proposal,
-                                  said.filter, said.ending);
-    QObject::connect(dialog, &QFileDialog::fileSelected, window_,
-                     [*this, then](const QString& path) { saveTo(path, then); });
+                                  said.filter, said.ending, [*this, then](const QString& path) { saveTo(path, then); });
     dialog->open();
 }
 

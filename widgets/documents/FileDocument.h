@@ -31,6 +31,8 @@ public:
     [[nodiscard]] virtual bool isWorthSaving() const { return isChanged_; }
     /// True if saving would overwrite what another window or program has written to the file.
     [[nodiscard]] bool isFileReplaced() const;
+    /// Takes such changes in beside the unsaved ones, if this kind of document can. Returns whether it has.
+    virtual bool mergeFile() { return false; }
     /// Writes a file completely or not at all. Returns why it failed; empty on success.
     QString save(const QString& path);
 
@@ -70,6 +72,10 @@ protected:
 
     /// Says that the document is now what this file holds; without arguments, that it is new.
     void setFile(const QString& path = {}, std::string_view content = {});
+    /// Whether the file held this when it was last read or saved.
+    [[nodiscard]] bool wasInFile(std::string_view content) const {
+        return raft::KnownContent(content).hash() == known_.hash();
+    }
     /// To be called after every change, so that the copy follows.
     void setChanged(bool isChanged);
 

@@ -84,8 +84,8 @@ raft::exercises::WorksheetOrder WorksheetDialog::order() const {
 void WorksheetDialog::accept() {
     const QString ending = format_->currentData().toString();
     auto* dialog = makeSaveDialog(this, windowTitle(), QStringLiteral("raft-exercises.") + ending,
-                                  QStringLiteral("%1 (*.%2)").arg(format_->currentText(), ending), ending);
-    connect(dialog, &QFileDialog::fileSelected, this, &WorksheetDialog::confirmKey);
+                                  QStringLiteral("%1 (*.%2)").arg(format_->currentText(), ending), ending,
+                                  [this](const QString& path) { confirmKey(path); });
     dialog->open();
 }
 

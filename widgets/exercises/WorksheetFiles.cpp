@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/exercises/WorksheetFiles.h"
 
+#include "raftcore/files/lessons/LessonFile.h"
+#include "raftcore/system/Files.h"
+
 #include "widgets/export/files/StagedFiles.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/FileNames.h"
 #include "widgets/text/Languages.h"
 
 #include "widgets/export/ExportSource.h"
@@ -126,6 +130,11 @@ static raft::Expected<QByteArray> worksheetContent(const exercises::Worksheet& s
                          {QT_TRANSLATE_NOOP("text", "allowed: %1"), {isKey ? ".pdf, .md" : ".pdf, .md, .xml, .json"}});
 }
 
+/// Sheets and lectures have the same ending, so a slip of the hand could replace a week's work.
+static bool holdsLessons(const QString& path) {
+    return QFileInfo(path).isFile() && raft::isLessonText(raft::loadFile(systemName(path)).value_or(""));
+}
+
 raft::Expected<QStringList> writeWorksheet(const exercises::Worksheet& sheet, const QString& path,
                                            const QString& keyPath, const std::function<bool()>& keepRunning) {
     std::error_code ignored;
@@ -139,6 +148,9 @@ raft::Expected<QStringList> writeWorksheet(const exercises::Worksheet& sheet, co
         const QString& file = side == SheetSide::key ? keyPath : path;
         if (file.isEmpty())
             continue;
+        if (holdsLessons(file))
+            return raft::failure(file.toStdString(), QT_TRANSLATE_NOOP("text", "this file holds a lesson or a lecture"),
+                                 QT_TRANSLATE_NOOP("text", "allowed: another name"));
         const auto written = StagedFiles(file, {})
                                  .check()
                                  .and_then([&] { return worksheetContent(sheet, file, side); })

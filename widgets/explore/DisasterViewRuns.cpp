@@ -120,13 +120,13 @@ void DisasterView::save() {
     if (!scenario)
         return;
     auto* dialog =
-        makeSaveDialog(window(), tr("Save the run"), fileNameFor(selected_->title()) + QStringLiteral(".raft"),
-                       tr("Raftarium runs (*.raft)"), QStringLiteral("raft"));
-    connect(dialog, &QFileDialog::fileSelected, this, [this, scenario](const QString& path) {
-        const auto saved = raft::writeRecording(*scenario).and_then(
-            [&path](const std::string& text) { return raft::saveFile(systemName(path), text); });
-        tell(saved ? tr("Saved: %1").arg(path) : tr("The run could not be saved: %1").arg(errorText(saved.error())));
-    });
+        makeSaveDialog(this, tr("Save the run"), fileNameFor(selected_->title()) + QStringLiteral(".raft"),
+                       tr("Raftarium runs (*.raft)"), QStringLiteral("raft"), [this, scenario](const QString& path) {
+                           const auto saved = raft::writeRecording(*scenario).and_then(
+                               [&path](const std::string& text) { return raft::saveFile(systemName(path), text); });
+                           tell(saved ? tr("Saved: %1").arg(path)
+                                      : tr("The run could not be saved: %1").arg(errorText(saved.error())));
+                       });
     dialog->open();
 }
 

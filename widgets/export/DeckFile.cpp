@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/DeckFile.h"
 
+#include "raftcore/values/Letters.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/export/VideoFile.h"
 #include "widgets/export/files/StagedFiles.h"
@@ -8,7 +9,6 @@
 #include "widgets/text/Languages.h"
 
 #include <QFile>
-#include <QFileInfo>
 #include <QLocale>
 
 namespace raftarium {
@@ -31,21 +31,71 @@ pptx::TextBox deckTitle(const std::string& title, const scene::TextPlace& place)
     return {toQRect(place.box), place.fontSize, {pptx::Paragraph{{{QString::fromStdString(title)}}}}};
 }
 
+pptx::Paragraph deckParagraph(const raft::SlideBlock& block) {
+    pptx::Paragraph paragraph = deckParagraph(scene::SlideParagraph{block.text});
+    paragraph.depth = static_cast<int>(block.depth);
+    if (block.kind == raft::SlideBlock::Kind::point)
+        paragraph.point = static_cast<int>(raft::leadingNumber(block.marker));
+    return paragraph;
+}
+
+QMarginsF deckBlockMargins(double fontSize) {
+    return QMarginsF(scene::kBlockSide, scene::kBlockAbove, scene::kBlockSide, scene::kBlockAbove) * fontSize;
+}
+
+pptx::TextBox deckCode(const scene::PlacedBlock& code, double fontSize) {
+    constexpr double kCourierPitch = 0.61;
+    QString text = QString::fromStdString(code.block.text).replace(u'\t', QLatin1String("    "));
+    text.chop(1);
+    pptx::TextBox box{toQRect(code.box), scene::kBlockLetters * fontSize, {}, deckBlockMargins(fontSize), true};
+    const double room = box.place.marginsRemoved(box.margins).width();
+    for (const QString& line : text.split(u'\n'))
+        box.fontSize = std::min(box.fontSize, room / (kCourierPitch * static_cast<double>(line.size() + 1)));
+    box.paragraphs = {pptx::Paragraph{{{text}}}};
+    return box;
+}
+
+pptx::Table deckTable(const scene::PlacedBlock& placed, double fontSize) {
+    using Style = scene::SlideParagraph::Style;
+    pptx::Table table{toQRect(placed.box), placed.columns, placed.rows};
+    // The deck's font can be a little wider than ours.
+    QMarginsF margins = deckBlockMargins(fontSize);
+    margins.setLeft(margins.left() / 2);
+    for (const std::vector<std::string>& row : placed.block.rows) {
+        const Style style = table.cells.empty() ? Style::strong : Style::plain;
+        for (std::size_t i = 0; i < row.size(); ++i) {
+            pptx::Paragraph words = deckParagraph(scene::SlideParagraph{row[i], style});
+            words.alignment = std::array{Qt::AlignLeft, Qt::AlignHCenter,
+                                         Qt::AlignRight}[static_cast<std::size_t>(placed.block.columns[i])];
+            table.cells.push_back({{}, scene::kBlockLetters * fontSize, {words}, margins});
+        }
+    }
+    return table;
+}
+
 pptx::Page deckTextPage(const TextSlidePainter& slide, const scene::Canvas& canvas) {
-    const scene::TextSlidePicture layout = scene::textSlide(slide.title(), slide.slide(), slide.isTitle(), canvas);
-    pptx::Page page{
-        slide.isTitle(), deckTitle(slide.title(), layout.heading), {toQRect(layout.body.box), layout.body.fontSize}};
-    for (const std::string& text : slide.slide().paragraphs) {
-        const std::size_t marker = raft::markerLength(text);
-        page.body.paragraphs.push_back(deckParagraph({text.substr(marker)}));
-        if (marker > 0)
-            page.body.paragraphs.back().point = QByteArray::fromStdString(text.substr(0, marker - 2)).toInt();
+    const scene::TextSlidePicture layout = slide.layout(canvas);
+    const double fontSize = layout.body.fontSize;
+    pptx::Page page{slide.isTitle(), deckTitle(slide.title(), layout.heading), {toQRect(layout.body.box), fontSize}};
+    // Code and tables end a box of text.
+    pptx::TextBox* text = &page.body;
+    for (const scene::PlacedBlock& placed : layout.blocks) {
+        if (placed.block.isText()) {
+            QRectF rest = toQRect(layout.body.box);
+            rest.setTop(placed.box.y);
+            text = text ? text : &page.moreText.emplace_back(pptx::TextBox{rest, fontSize});
+            text->paragraphs.push_back(deckParagraph(placed.block));
+            continue;
+        }
+        if (pptx::TextBox* above = std::exchange(text, nullptr))
+            above->place.setBottom(placed.box.y);
+        if (placed.block.kind == raft::SlideBlock::Kind::code)
+            page.moreText.push_back(deckCode(placed, fontSize));
+        else
+            page.tables.push_back(deckTable(placed, fontSize));
     }
-    if (const Illustration picture = slide.sheet(canvas).illustration; !picture.image.isNull()) {
-        const QString name = QFileInfo(QString::fromStdString(slide.slide().picture)).completeBaseName();
-        page.picture = {picture.place, slide.title().empty() ? name : QString::fromStdString(slide.title()),
-                        pngFile(picture.image)};
-    }
+    for (const Illustration& picture : slide.sheet(canvas).illustrations)
+        page.pictures.push_back({picture.place, QString::fromStdString(slide.title()), pngFile(picture.image)});
     return page;
 }
 
@@ -94,8 +144,10 @@ public:
         }
         const scene::TextPlace title =
             scene::slideTitlePlace(slide.title, {layout.title.width, layout.title.height}, canvas.measure);
-        return pptx::Page{false, deckTitle(slide.title, title), deckCaption(slide.caption, layout, canvas.measure),
-                          std::move(picture)};
+        return pptx::Page{false,
+                          deckTitle(slide.title, title),
+                          deckCaption(slide.caption, layout, canvas.measure),
+                          {std::move(picture)}};
     }
 
 private:

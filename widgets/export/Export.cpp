@@ -2,7 +2,9 @@
 #include "widgets/export/Export.h"
 
 #include "raftcore/files/lessons/LectureFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/lesson/PrivateNotes.h"
+#include "raftcore/loading/DecodedText.h"
 #include "widgets/export/DataFile.h"
 #include "widgets/export/DeckFile.h"
 #include "widgets/export/LectureVideo.h"
@@ -12,6 +14,10 @@
 #include "widgets/export/StoryboardFile.h"
 #include "widgets/export/VideoFile.h"
 #include "widgets/export/files/StagedFiles.h"
+#include "widgets/shipped/Shipped.h"
+#include "widgets/text/FileNames.h"
+
+#include <QFileInfo>
 
 #include <algorithm>
 
@@ -160,12 +166,6 @@ raft::Expected<void> checkLessons(const ExportSubject& subject, const ExportSett
     const auto* lecture = std::get_if<raft::Lecture>(&subject);
     if (lecture && lecture->examples.empty())
         return raft::failure({}, QT_TRANSLATE_NOOP("text", "no lesson found"));
-    for (std::size_t i = 0; lecture && i < lecture->examples.size(); ++i) {
-        const raft::Example& example = lecture->examples[i];
-        const TextSlidePainter slide({}, example.slide.value_or(raft::TextSlide()), lecture->folder, false);
-        if (const QString problem = slide.problem(); !problem.isEmpty())
-            return raft::failure(example.title, {QT_TRANSLATE_NOOP("text", "%1"), {problem.toStdString()}});
-    }
     const ExportKind kind = formatOf(path)->kind;
     if (kind == ExportKind::page)
         return {};
@@ -289,6 +289,28 @@ raft::Expected<void> writeSubject(const ExportSubject& subject, const ExportSett
     return lecturePageFile(std::get<raft::Lecture>(subject), settings, progress).and_then(keep);
 }
 
+/// The subject's own file, and those of its runs and pictures.
+QStringList filesUsedBy(const ExportSubject& subject, const QString& source) {
+    QStringList files{source};
+    if (std::holds_alternative<raft::Scenario>(subject))
+        return files;
+    // The subject can be a part of its file, and no longer knows which runs it has named.
+    const QString folder = QFileInfo(source).absolutePath();
+    const std::string text = raft::loadText(systemName(source)).value_or(raft::DecodedText()).text;
+    const raft::LessonFile file = raft::readLessonFile(text).value_or(raft::LessonFile());
+    for (const raft::Lesson& lesson : file.lessons) {
+        for (const raft::LessonPart& part : lesson.parts)
+            files += fileOfScenario(part, folder);
+    }
+    for (const raft::PictureLine& picture : file.pictures)
+        files += pathOfPicture(picture.path, folder.toStdString());
+    if (const auto* lecture = std::get_if<raft::Lecture>(&subject)) {
+        for (const std::string& picture : raft::picturesOf(*lecture))
+            files += pathOfPicture(picture, lecture->folder);
+    }
+    return files;
+}
+
 } // namespace
 
 raft::Lecture asLecture(const ExportSubject& subject) {
@@ -328,6 +350,8 @@ raft::Expected<void> prepareExport(ExportSubject& subject, const ExportSettings&
     std::string& title = lesson ? lesson->lesson.title : std::get<raft::Lecture>(subject).title;
     if (!settings.ownTitle.empty())
         title = settings.ownTitle;
+    if (auto* lecture = std::get_if<raft::Lecture>(&subject))
+        std::ranges::transform(lecture->examples, lecture->examples.begin(), raft::withoutMisfits);
     return checkLessons(subject, settings, path);
 }
 
@@ -338,7 +362,7 @@ raft::Expected<QStringList> exportTo(ExportSubject subject, const ExportSettings
     own.reachesSavedMoment = format && std::holds_alternative<raft::Scenario>(subject) &&
                              (settings.handout || format->kind == ExportKind::deck ||
                               format->kind == ExportKind::video || format->kind == ExportKind::storyboard);
-    StagedFiles staged(path, settings.source);
+    StagedFiles staged(path, filesUsedBy(subject, settings.source));
     return prepareExport(subject, settings, path)
         .and_then([&] { return staged.check(); })
         .and_then([&] { return writeSubject(subject, own, path, staged, progress); })

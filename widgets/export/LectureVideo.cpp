@@ -108,9 +108,12 @@ raft::Expected<void> LectureVideo::plan(const raft::Lecture& lecture, const Expo
                                         const ExportFormat& format, const ExportProgress& progress) {
     clips_ = {lecture.title};
     std::vector<raft::Example> examples;
-    if (lecture.title != lecture.examples.front().title)
+    if (lecture.title != lecture.examples.front().title || !lecture.about.empty())
         examples.push_back(raft::titleOf(lecture));
     for (const raft::Example& example : lecture.examples) {
+        // An aim alone is no more than the title, with which the example begins anyway.
+        if (!example.lesson.opening.empty())
+            examples.push_back({.title = example.title, .slide = raft::openingOf(example)});
         const bool hasEndings = example.hasSteps() && !example.endings.empty();
         for (raft::Example& each : hasEndings ? raft::withEndingsApart(example) : std::vector{example})
             examples.push_back(std::move(each));
@@ -138,7 +141,7 @@ raft::Expected<void> LectureVideo::addExample(const raft::Example& example, cons
     StepStory steps(*run.source, settings.rate.value_or(format.rate),
                     played ? played->parts.front().steps.front().at : 0);
     if (example.slide) {
-        steps.show({example.title, raft::linesOf(*example.slide)});
+        steps.show({example.title, raft::wordsOf(*example.slide)});
         const bool isTitle = clips_.all.empty() && example.title == lecture.title;
         clips_.all.push_back({run.source.get(), steps.story(),
                               TextSlidePainter(example.title, *example.slide, lecture.folder, isTitle)});

@@ -151,6 +151,8 @@ raft::Expected<std::string> runText(ExportSource& source, bool whole) {
     raft::Timeline& timeline = source.timeline();
     raft::Scenario run = whole ? raft::recordingOf(timeline) : raft::presentBranchOf(timeline);
     const raft::Scenario& original = source.scenario();
+    if (whole && !original.ends.empty())
+        run = raft::withEnds(std::move(run), timeline);
     run.title = source.title();
     run.description = original.description;
     run.author = original.author;
@@ -349,19 +351,44 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
     return html;
 }
 
+static QByteArray markedHtml(const std::string& text) {
+    QByteArray html;
+    for (const raft::TextRun& run : raft::runsOf(text))
+        html += run.isBold ? "<b>" + htmlText(run.text) + "</b>" : htmlText(run.text);
+    return html;
+}
+
+static QByteArray blockMarkup(const raft::SlideBlock& block) {
+    if (block.kind == raft::SlideBlock::Kind::code)
+        return "<pre>" + htmlText(block.text) + "</pre>";
+    if (block.marker == "-")
+        return "<p class=\"point\">" + markedHtml(block.text) + "</p>";
+    if (block.isText())
+        return "<p>" + markedHtml(block.marker + (block.marker.empty() ? "" : " ") + block.text) + "</p>";
+    QByteArray html;
+    for (const std::vector<std::string>& row : block.rows) {
+        const QByteArray cell = html.isEmpty() ? "th" : "td";
+        html += "<tr>";
+        for (std::size_t i = 0; i < row.size(); ++i)
+            html += "<" + cell + " class=\"" +
+                    std::array{"left", "center", "right"}[static_cast<std::size_t>(block.columns[i])] + "\">" +
+                    markedHtml(row[i]) + "</" + cell + ">";
+        html += "</tr>";
+    }
+    return "<table>" + html + "</table>";
+}
+
 static QByteArray slideMarkup(const TextSlidePainter& slide) {
     QByteArray html = "<h2>" + htmlText(slide.title()) + "</h2><div>";
     for (const std::string& paragraph : slide.slide().paragraphs) {
-        const bool isPoint = paragraph.starts_with("- ");
-        html += isPoint ? "<p class=\"point\">" : "<p>";
-        for (const raft::TextRun& run : raft::runsOf(paragraph.substr(isPoint ? 2 : 0)))
-            html += run.isBold ? "<b>" + htmlText(run.text) + "</b>" : htmlText(run.text);
-        html += "</p>";
+        const raft::SlideBlock block = raft::slideBlockOf(paragraph);
+        html += QByteArray("<div class=\"below\">").repeated(block.depth) + blockMarkup(block) +
+                QByteArray("</div>").repeated(block.depth);
     }
     html += "</div>";
-    if (!slide.picture().isNull())
+    for (const QImage& picture : slide.pictures())
         html += "<img alt=\"" + htmlText(slide.title()) + "\" src=\"data:image/png;base64," +
-                pngFile(slide.picture()).toBase64() + "\">";
+                pngFile(picture).toBase64() + "\">";
     return html;
 }
 
@@ -374,13 +401,11 @@ static QByteArray lectureTemplates(const raft::Lecture& lecture) {
         html += "<template id=\"" + kind + "-" + QByteArray::number(step) + "\">" + content + "</template>";
         step += steps;
     };
-    for (const raft::Example& example : lecture.examples) {
-        if (example.slide) {
+    for (const raft::Example& example : raft::examplesForHandout(lecture)) {
+        if (example.slide)
             add("slide", slideMarkup({example.title, *example.slide, lecture.folder, false}), 1);
-            continue;
-        }
-        for (const raft::Example& ending : raft::withEndingsApart(example))
-            add("example", {}, ending.lesson.parts.front().steps.size());
+        else
+            add("example", {}, example.lesson.parts.front().steps.size());
     }
     return html;
 }

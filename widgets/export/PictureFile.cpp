@@ -7,6 +7,7 @@
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/scene/sheet/Figure.h"
 #include "widgets/scene/sheet/Svg.h"
+#include "widgets/text/Languages.h"
 
 #include <QApplication>
 #include <QBuffer>
@@ -64,8 +65,6 @@ tl::unexpected<raft::Error> tooManyPixels() {
 }
 
 static QByteArray svgImage(const Illustration& illustration) {
-    if (illustration.image.isNull())
-        return {};
     const QRectF& place = illustration.place;
     return QStringLiteral(R"(<image x="%1" y="%2" width="%3" height="%4" )")
                .arg(place.x())
@@ -78,7 +77,7 @@ static QByteArray svgImage(const Illustration& illustration) {
 }
 
 QByteArray pictureFile(const scene::Sheet& sheet, const PictureForm& form, const std::string& title,
-                       scene::SheetMaker* maker, const Illustration& illustration) {
+                       scene::SheetMaker* maker, const Illustrations& illustrations) {
     const bool hasOutlines = form.text == TextForm::outlines;
     if (form.ending == QLatin1String("svg")) {
         scene::SvgWords words;
@@ -94,12 +93,14 @@ QByteArray pictureFile(const scene::Sheet& sheet, const PictureForm& form, const
         const QSizeF shown = form.paper.value_or(QSizeF(form.pixels));
         QByteArray svg = QByteArray::fromStdString(
             scene::svg(sheet, words, scene::Size{shown.width(), shown.height()}, form.paper ? "mm" : ""));
-        return svg.insert(svg.lastIndexOf("</svg>"), svgImage(illustration));
+        for (const Illustration& each : illustrations)
+            svg.insert(svg.lastIndexOf("</svg>"), svgImage(each));
+        return svg;
     }
     if (form.ending == QLatin1String("pdf"))
         return pdfPage(QSizeF(sheet.size.width, sheet.size.height), form.paper, title,
-                       [&](QPainter& painter) { paintSheet(painter, sheet, form.text, illustration); });
-    return pngFile(toImage(sheet, form.pixels, illustration), form.paper);
+                       [&](QPainter& painter) { paintSheet(painter, sheet, form.text, illustrations); });
+    return pngFile(toImage(sheet, form.pixels, illustrations), form.paper);
 }
 
 void paintCharts(QPainter& painter, Session& session, const scene::Theme& theme,
@@ -224,7 +225,10 @@ PictureLayout layoutOf(ExportSource& source, const ExportSettings& settings, con
 raft::Expected<QByteArray> pictureOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
                                      const raft::Moment& moment, const ExportProgress& progress) {
     QByteArray content;
-    const auto draw = [&] { content = chartsFile(source, layout.form, moment.events); };
+    const auto draw = [&, language = Language::ofThisThread()] {
+        const LanguageScope scope(language);
+        content = chartsFile(source, layout.form, moment.events);
+    };
     if (!settings.showsCharts) {
         const auto sheet = settings.handout ? panelsOf(source, settings, layout, progress)
                                             : figureOf(source, settings, layout, moment);

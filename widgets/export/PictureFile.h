@@ -29,7 +29,7 @@ PictureForm formOf(const ExportSettings& settings, const ExportFormat& format);
 
 /// The sheet as a file. In an SVG, objects get their names from `maker`.
 QByteArray pictureFile(const scene::Sheet& sheet, const PictureForm& form, const std::string& title,
-                       scene::SheetMaker* maker = nullptr, const Illustration& illustration = {});
+                       scene::SheetMaker* maker = nullptr, const Illustrations& illustrations = {});
 
 /// Empty for a null image. With `paper`, the file names the resolution for print.
 QByteArray pngFile(QImage image, const std::optional<QSizeF>& paper = {});

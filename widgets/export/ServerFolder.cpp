@@ -25,7 +25,7 @@ QByteArray openingOf(const QString& markdown) {
         if (!text.empty())
             html += "<p>" + htmlText(raft::withoutMarkup(text)) + "</p>\n";
     };
-    for (const std::string& note : lessons->front().notes)
+    for (const std::string& note : raft::proseOf(lessons->front().opening))
         add(note);
     for (const raft::LessonPart& part : lessons->front().parts) {
         for (const raft::LessonStep& step : part.steps) {

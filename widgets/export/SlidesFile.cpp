@@ -22,7 +22,7 @@ raft::Expected<QByteArray> slidesFile(const Slideshow& show, const ExportProgres
             if (i > 0)
                 writer.newPage();
             const IllustratedSheet still = show.still(i);
-            paintSheet(painter, still.sheet, show.settings().text.value_or(TextForm::letters), still.illustration);
+            paintSheet(painter, still.sheet, show.settings().text.value_or(TextForm::letters), still.illustrations);
             names += QString::fromStdString(slides[i].name);
         }
     });
@@ -46,7 +46,7 @@ static raft::Expected<void> writeOneSlide(const Slideshow& show, std::size_t pos
     PictureForm form = formOf(settings, format);
     form.pixels = show.pixels();
     const QByteArray picture = pictureFile(still.sheet, form, slide.name.empty() ? slide.title : slide.name,
-                                           slide.run ? &slide.run->source->maker() : nullptr, still.illustration);
+                                           slide.run ? &slide.run->source->maker() : nullptr, still.illustrations);
     return picture.isEmpty() ? tooManyPixels() : staged.write(path, picture);
 }
 

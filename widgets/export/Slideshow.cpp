@@ -27,12 +27,13 @@ constexpr double kVotesSlower = 2.5;
 /// The lesson's aim and paragraphs go below the title, instead of getting a slide of their own.
 raft::Lecture lectureForSlides(const raft::PlayedLesson& played) {
     raft::Lecture lecture = raft::lectureOf({}, {played});
-    lecture.about = played.lesson.notes;
-    lecture.about.insert(lecture.about.begin(), raft::literalText(played.lesson.aim));
-    lecture.about.push_back(raft::literalText(played.lesson.section));
+    lecture.about = played.lesson.opening;
+    std::vector<std::string>& paragraphs = lecture.about.paragraphs;
+    paragraphs.insert(paragraphs.begin(), raft::literalText(played.lesson.aim));
+    paragraphs.push_back(raft::literalText(played.lesson.section));
     for (raft::Example& example : lecture.examples) {
         example.lesson.aim.clear();
-        example.lesson.notes.clear();
+        example.lesson.opening = {};
     }
     return lecture;
 }
@@ -110,9 +111,10 @@ raft::Expected<SlideRun*> Slideshow::open(raft::Scenario scenario, ExportSetting
     return &run;
 }
 
-void Slideshow::addTitle(const std::string& title, std::vector<std::string> paragraphs, const std::string& notes) {
-    std::erase(paragraphs, "");
-    slides_.push_back({title, title, notes, TextSlidePainter(title, {std::move(paragraphs)}, {}, true)});
+void Slideshow::addTitle(const std::string& title, raft::TextSlide about, const std::string& notes,
+                         const std::string& folder) {
+    std::erase(about.paragraphs, "");
+    slides_.push_back({title, title, notes, TextSlidePainter(title, std::move(about), folder, true)});
 }
 
 /// After a slide of the same run, the run plays on from there. Another ending begins where it parts from that one.
@@ -141,7 +143,8 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kMostSlides)}});
     if (!isSeries || moments->empty())
-        addTitle(source.title(), {raft::literalText(scenario.description), raft::literalText(scenario.author)}, {});
+        addTitle(source.title(), {{raft::literalText(scenario.description), raft::literalText(scenario.author)}}, {},
+                 {});
     scene::SlideSurvey survey = source.survey();
     survey.addBookmarks();
     for (const auto& [moment, text, reason] : *moments) {
@@ -161,7 +164,7 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
 }
 
 raft::Expected<void> Slideshow::addLecture(const raft::Lecture& lecture, const ExportProgress& progress) {
-    addTitle(lecture.title, lecture.about, lecture.notes);
+    addTitle(lecture.title, lecture.about, lecture.notes, lecture.folder);
     for (const raft::Example& example : lecture.examples) {
         if (auto added = addExample(example, lecture.folder, progress); !added)
             return added;
@@ -184,7 +187,7 @@ raft::Expected<void> Slideshow::addExample(raft::Example example, const std::str
     if (!run)
         return tl::unexpected(run.error());
     ExportSource& source = *(*run)->source;
-    const raft::Screens screens = raft::screensOf(example, source.timeline());
+    const raft::Screens screens = raft::screensOf(example, source.timeline(), raft::Misfits::leftOut);
     const std::size_t first = slides_.size();
     for (const raft::Screen& screen : screens.all) {
         if (screen.kind == raft::Screen::Kind::text) {
@@ -268,7 +271,7 @@ QImage screenImage(const raft::Example& example, std::size_t position, const std
     if (!show.addExample(example, folder, [](double /*share*/) { return true; }))
         return {};
     const IllustratedSheet screen = show.still(std::min(position, show.slides().size() - 1));
-    return toImage(screen.sheet, size, screen.illustration);
+    return toImage(screen.sheet, size, screen.illustrations);
 }
 
 } // namespace raftarium

@@ -69,7 +69,7 @@ private:
     raft::Expected<SlideRun*> open(raft::Scenario scenario, ExportSettings settings, const ExportProgress& progress);
     raft::Expected<void> addRun(const raft::Scenario& scenario, bool isSeries, const ExportProgress& progress);
     raft::Expected<void> addLecture(const raft::Lecture& lecture, const ExportProgress& progress);
-    void addTitle(const std::string& title, std::vector<std::string> paragraphs, const std::string& notes);
+    void addTitle(const std::string& title, raft::TextSlide about, const std::string& notes, const std::string& folder);
     void addStage(Slide slide);
 
     ExportSettings settings_;

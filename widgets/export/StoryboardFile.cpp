@@ -9,6 +9,7 @@
 #include "widgets/scene/panels/Sentence.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/Languages.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -160,7 +161,7 @@ private:
         column.skip(24);
         column.rule();
         const raft::ClusterConfiguration& cluster = run.cluster;
-        const QLocale locale;
+        const QLocale locale = spokenLocale();
         column.add(tr("Servers"), locale.toString(static_cast<qulonglong>(cluster.servers.size())));
         const bool areGuests = std::all_of(cluster.servers.begin(), cluster.servers.end(),
                                            [](const raft::StartingServer& server) { return server.guest; });

@@ -227,7 +227,7 @@ private:
         SheetSurface surface(size);
         for (const Shot& shot : video) {
             const IllustratedSheet picture = shot.picture();
-            const QImage& image = surface.draw(picture.sheet, picture.illustration);
+            const QImage& image = surface.draw(picture.sheet, picture.illustrations);
             if (!isGif)
                 planes.take(image, surface.changed());
             const QByteArray bytes =

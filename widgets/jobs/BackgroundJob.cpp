@@ -2,6 +2,7 @@
 #include "widgets/jobs/BackgroundJob.h"
 
 #include "raftcore/system/System.h"
+#include "widgets/text/Languages.h"
 
 #include <QCoreApplication>
 #include <QFutureWatcher>
@@ -54,8 +55,10 @@ void BackgroundJob::start(Work work) {
         std::exchange(*posted.report, {})();
     });
     // Qt would swallow an exception, such as that for a lack of memory; this way the crash handler names it.
-    const auto run = [](QPromise<Posted>& promise, const Work& own,
-                        const std::shared_ptr<std::atomic<bool>>& isStopped) noexcept {
+    const auto run = [language =
+                          Language::ofThisThread()](QPromise<Posted>& promise, const Work& own,
+                                                    const std::shared_ptr<std::atomic<bool>>& isStopped) noexcept {
+        const LanguageScope scope(language);
         promise.addResult(Posted{std::make_shared<Report>(own(Control(promise, *isStopped))), true});
     };
     watcher->setFuture(QtConcurrent::run(&jobPool(), run, std::move(work), isStopped_));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/jobs/ThreadTeam.h"
 #include "raftcore/system/SystemLimits.h"
+#include "widgets/text/Languages.h"
 
 #include <QThread>
 
@@ -30,7 +31,10 @@ ThreadTeam::ThreadTeam(std::size_t count) {
     const std::size_t usable = usableThreads(count);
     try {
         for (std::size_t number = 1; number < usable; ++number)
-            threads_.emplace_back([this, number] { serve(number); });
+            threads_.emplace_back([this, number, language = Language::ofThisThread()] {
+                const LanguageScope scope(language);
+                serve(number);
+            });
     } catch (const std::system_error&) {
         // No result depends on the number of threads.
     }

@@ -24,6 +24,10 @@
 
 namespace raftarium {
 
+static QString newLessonText(const raft::Lesson& lesson) {
+    return QString::fromStdString(raft::markText(raft::LessonFileKind::lesson) + "\n\n" + raft::writeLesson(lesson));
+}
+
 /// How long the author must pause before the lesson is played, in milliseconds.
 static constexpr int kRest = 350;
 
@@ -112,7 +116,7 @@ void LessonEditor::begin(const QString& title) {
     }
     if (lesson.parts.front().steps.empty())
         lesson.parts.front().steps.push_back(stepHere());
-    lesson_->setPlainText(QString::fromStdString(raft::writeLesson(lesson)));
+    lesson_->setPlainText(newLessonText(lesson));
     form_->setServers(session_.cluster());
     refreshAnswer();
     check();
@@ -125,7 +129,7 @@ void LessonEditor::edit(const raft::PlayedLesson& played) {
         runs[lesson.parts[i].scenario] = raft::writeScenario(*played.parts[i].scenario);
         lesson.parts[i].run.clear();
     }
-    draft_.begin(QString::fromStdString(raft::writeLesson(lesson)), std::move(runs));
+    draft_.begin(newLessonText(lesson), std::move(runs));
     showDraft();
 }
 
@@ -318,19 +322,23 @@ std::optional<raft::PlayedLesson> LessonEditor::check() {
     checkTimer_.stop();
     std::optional<raft::PlayedLesson> played;
     std::vector<raft::Error> problems;
+    QStringList notices;
     const std::string text = draft_.text().toStdString();
     if (const auto file = raft::readLessonFile(text); file && !file->lessons.empty()) {
         played = raft::play(file->lessons.front(), draft_.finder(), problems);
         const auto isRead = [](const raft::PlayedPart& part) { return part.scenario != nullptr; };
         foldRuns(std::ranges::all_of(played->parts, isRead) ? *file : raft::LessonFile());
+        for (const raft::FileNotice& notice : file->notices)
+            notices += errorText(notice.asError());
     } else {
         problems = raft::readLessons(text).error();
     }
     findings_->setProperty("trouble", !problems.empty());
     if (problems.empty()) {
         const QStringList answers = answersTo(*played);
-        findings_->setText(answers.empty() ? tr("No question yet.")
-                                           : tr("Answers: %1").arg(answers.join(QStringLiteral(" · "))));
+        notices.prepend(answers.empty() ? tr("No question yet.")
+                                        : tr("Answers: %1").arg(answers.join(QStringLiteral(" · "))));
+        findings_->setText(notices.join(QLatin1Char('\n')));
         return played;
     }
     constexpr qsizetype kMost = 6;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/lessons/TextSlideView.h"
 
-#include "raftcore/lesson/LectureEdits.h"
 #include "widgets/controls/Handlers.h"
 
 #include <QPainter>
@@ -22,7 +21,7 @@ void TextSlideView::setSlide(std::shared_ptr<const TextSlidePainter> slide) {
     if (slide == slide_)
         return;
     slide_ = std::move(slide);
-    setText(slide_ ? QString::fromStdString(slide_->title() + "\n" + raft::linesOf(slide_->slide())) : QString());
+    setText(slide_ ? QString::fromStdString(slide_->title() + "\n" + raft::wordsOf(slide_->slide())) : QString());
     setGeometry(parentWidget()->rect());
     setVisible(slide_ != nullptr);
     update();

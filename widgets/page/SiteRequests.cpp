@@ -28,7 +28,7 @@ Count largeCount(const Json& json, const char* name) {
 /// The reader's actions as a run, since files are what later versions can still read.
 std::string attemptText(const std::vector<raft::PlacedAction>& attempt, const raft::Timeline& timeline) {
     raft::Scenario run;
-    run.minorVersion = raft::kPresentMinor;
+    run.minorVersion = raft::kLiveSnapshotsSince;
     run.cluster = timeline.configuration();
     for (const raft::PlacedAction& each : attempt)
         run.branches.front().steps.push_back({raft::placement::AtEvent{each.event, each.time}, each.action, {}});
@@ -191,7 +191,7 @@ struct SiteAnswering {
     }
     /// The run with all its branches, as a file.
     void whole() const {
-        const auto text = raft::writeRecording(raft::recordingOf(page().timeline()));
+        const auto text = raft::writeRecording(raft::withEnds(raft::recordingOf(page().timeline()), page().timeline()));
         answer[text ? "run" : "error"] = text ? *text : text.error().message();
     }
 };

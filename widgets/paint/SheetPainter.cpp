@@ -9,7 +9,7 @@
 
 namespace raftarium {
 
-void paintSheet(QPainter& painter, const scene::Sheet& sheet, TextForm form, const Illustration& illustration) {
+void paintSheet(QPainter& painter, const scene::Sheet& sheet, TextForm form, const Illustrations& illustrations) {
     PicturePainter pictures(form);
     painter.fillRect(QRectF(0, 0, sheet.size.width, sheet.size.height), toQColor(sheet.ground));
     for (const scene::PlacedPicture& placed : sheet.parts) {
@@ -18,30 +18,30 @@ void paintSheet(QPainter& painter, const scene::Sheet& sheet, TextForm form, con
         pictures.paint(painter, placed.picture);
         painter.restore();
     }
-    if (illustration.image.isNull())
-        return;
-    painter.setRenderHint(QPainter::SmoothPixmapTransform);
-    painter.drawImage(illustration.place, illustration.image);
+    for (const Illustration& each : illustrations) {
+        painter.setRenderHint(QPainter::SmoothPixmapTransform);
+        painter.drawImage(each.place, each.image);
+    }
 }
 
-QImage toImage(const scene::Sheet& sheet, const QSize& pixels, const Illustration& illustration) {
+QImage toImage(const scene::Sheet& sheet, const QSize& pixels, const Illustrations& illustrations) {
     QImage image(pixels, QImage::Format_RGB32);
     if (image.isNull())
         return image;
     image.fill(toQColor(sheet.ground));
     QPainter painter(&image);
     painter.scale(pixels.width() / sheet.size.width, pixels.height() / sheet.size.height);
-    paintSheet(painter, sheet, TextForm::letters, illustration);
+    paintSheet(painter, sheet, TextForm::letters, illustrations);
     return image;
 }
 
 SheetSurface::SheetSurface(const QSize& pixels) : image_(pixels, QImage::Format_RGB32) {}
 
-const QImage& SheetSurface::draw(const scene::Sheet& sheet, const Illustration& illustration) {
+const QImage& SheetSurface::draw(const scene::Sheet& sheet, const Illustrations& illustrations) {
     const double ratio = image_.width() / sheet.size.width;
     // Qt does not support a device pixel ratio below 1.
-    if (ratio < 1 || !illustration.image.isNull()) {
-        image_ = toImage(sheet, image_.size(), illustration);
+    if (ratio < 1 || !illustrations.empty()) {
+        image_ = toImage(sheet, image_.size(), illustrations);
         changed_ = image_.rect();
         places_.clear();
         return image_;

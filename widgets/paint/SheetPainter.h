@@ -11,23 +11,24 @@ namespace raftarium {
 
 /// A picture from a file, which lies on a sheet.
 struct Illustration {
-    /// Null for none.
     QImage image{};
     QRectF place{};
 };
 
+using Illustrations = std::vector<Illustration>;
+
 /// All that a slide or a frame of a video shows.
 struct IllustratedSheet {
     scene::Sheet sheet{};
-    Illustration illustration{};
+    Illustrations illustrations{};
 };
 
 /// Draws the whole sheet with its upper left corner at the painter's origin.
 void paintSheet(QPainter& painter, const scene::Sheet& sheet, TextForm form = TextForm::letters,
-                const Illustration& illustration = {});
+                const Illustrations& illustrations = {});
 
 /// Renders the sheet to an image of this size in pixels; a null image if there is not enough memory.
-QImage toImage(const scene::Sheet& sheet, const QSize& pixels, const Illustration& illustration = {});
+QImage toImage(const scene::Sheet& sheet, const QSize& pixels, const Illustrations& illustrations = {});
 
 /// Draws successive sheets into the same image, and redraws only what changed. Not thread-safe, but each thread can
 /// have its own.
@@ -37,7 +38,7 @@ public:
     explicit SheetSurface(const QSize& pixels);
 
     /// Draws the next sheet. The image is valid until the next call.
-    const QImage& draw(const scene::Sheet& sheet, const Illustration& illustration = {});
+    const QImage& draw(const scene::Sheet& sheet, const Illustrations& illustrations = {});
     /// What the last call changed, in pixels.
     [[nodiscard]] const QRegion& changed() const { return changed_; }
 

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/lesson/Lesson.h"
 #include "widgets/paint/SheetPainter.h"
-#include "widgets/scene/picture/Canvas.h"
+#include "widgets/scene/panels/TextSlidePicture.h"
 
 #include <QImage>
 
@@ -14,21 +13,23 @@ namespace raftarium {
 
 /// The file that a slide's picture names, from the lecture's folder on.
 QString pathOfPicture(const std::string& picture, const std::string& folder);
+/// Whether it names no file, but an address such as https://….
+bool isAddress(const std::string& picture);
+/// Null if it cannot be read.
+QImage pictureForSlide(const std::string& picture, const std::string& folder);
 
 class TextSlidePainter {
 public:
-    /// Reads the picture. With `isTitle`, the slide opens a lecture.
+    /// Reads the pictures. With `isTitle`, the slide opens a lecture.
     TextSlidePainter(std::string title, raft::TextSlide slide, const std::string& folder, bool isTitle);
 
     [[nodiscard]] const std::string& title() const { return title_; }
     [[nodiscard]] const raft::TextSlide& slide() const { return slide_; }
     [[nodiscard]] bool isTitle() const { return isTitle_; }
-    /// Null if the slide has none, or if it cannot be read.
-    [[nodiscard]] const QImage& picture() const { return picture_; }
-    /// Says that the picture cannot be read; empty if all is well.
-    [[nodiscard]] QString problem() const;
+    /// Those that can be read. The slide is laid out without the others.
+    [[nodiscard]] const std::vector<QImage>& pictures() const { return pictures_; }
 
-    /// A problem stands in place of the picture.
+    [[nodiscard]] scene::TextSlidePicture layout(const scene::Canvas& canvas) const;
     [[nodiscard]] IllustratedSheet sheet(const scene::Canvas& canvas) const;
     void paint(QPainter& painter, const scene::Canvas& canvas) const;
 
@@ -36,7 +37,7 @@ private:
     std::string title_;
     raft::TextSlide slide_;
     bool isTitle_;
-    QImage picture_;
+    std::vector<QImage> pictures_;
 };
 
 } // namespace raftarium

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/text/TimeWords.h"
 
+#include "widgets/text/Languages.h"
+
 #include <QCoreApplication>
 #include <QLocale>
 
@@ -11,7 +13,7 @@ namespace raftarium {
 static constexpr raft::Time kMinute = 60'000'000;
 
 QString timeWords(raft::Time time) {
-    const QLocale locale;
+    const QLocale locale = spokenLocale();
     if (time < kMinute)
         return QCoreApplication::translate("Time", "%1 s")
             .arg(locale.toString(static_cast<double>(time) / 1e6, 'f', 3));
@@ -20,7 +22,7 @@ QString timeWords(raft::Time time) {
 }
 
 QString stretchWords(raft::Time stretch) {
-    const QLocale locale;
+    const QLocale locale = spokenLocale();
     if (stretch >= 10'000'000 && stretch % 1'000'000 == 0)
         return QCoreApplication::translate("Time", "%1 s").arg(locale.toString(stretch / 1'000'000));
     const double milliseconds = static_cast<double>(stretch) / 1e3;

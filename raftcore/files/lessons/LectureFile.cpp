@@ -115,7 +115,7 @@ void addTextSlides(LectureSource& source, const EditedLines& lines) {
 
 LessonPart handoutOfSlide(const std::string& title, const TextSlide& slide) {
     std::string text = "**" + literalLine(title.empty() ? "Raft" : title) + "**";
-    for (const std::string& paragraph : slide.paragraphs) {
+    for (const std::string& paragraph : proseOf(slide)) {
         // Code that holds JSON would be taken for a task.
         text = sideBySide(text, literalLine(withoutMarkup(paragraph)));
     }
@@ -140,16 +140,7 @@ void numberQuestions(LessonPart& part, std::set<std::uint32_t>& taken, bool only
 
 bool isLecture(std::string_view text) {
     const auto file = readLessonFile(text);
-    if (!file || file->lessons.empty())
-        return file.has_value();
-    const std::vector<LessonPart>& parts = file->lessons.front().parts;
-    const LessonLines& place = file->lines.front();
-    // A lesson would pass over a run without steps.
-    const bool hasBareRun =
-        std::any_of(parts.begin(), parts.end(), [](const LessonPart& part) { return part.steps.empty(); });
-    const bool isBelowTitle = file->heading.first != 0 || (!file->title.empty() && place.level == 2);
-    const bool hasNotes = !place.parts.front().notes.empty() || !place.parts.front().stepNotes.empty();
-    return file->lessons.size() > 1 || hasBareRun || (isBelowTitle && (!parts.front().run.empty() || hasNotes));
+    return file && file->kind == LessonFileKind::lecture;
 }
 
 Lecture lectureOf(std::string_view text, const std::vector<PlayedLesson>& lessons) {
@@ -180,25 +171,39 @@ Lecture lectureOf(std::string_view text, const std::vector<PlayedLesson>& lesson
     return lecture;
 }
 
+static bool hasOnlyWords(const TextSlide& slide) {
+    return slide.pictures.empty() && std::all_of(slide.paragraphs.begin(), slide.paragraphs.end(),
+                                                 [](const std::string& each) { return slideBlockOf(each).isText(); });
+}
+
+std::vector<Example> examplesForHandout(const Lecture& lecture) {
+    std::vector<Example> all;
+    if (!hasOnlyWords(lecture.about))
+        all.push_back(titleOf(lecture));
+    for (const Example& example : lecture.examples) {
+        if (const TextSlide opening = openingOf(example); !opening.empty())
+            all.push_back({.title = example.title, .slide = opening});
+        for (Example& each : example.slide ? std::vector{example} : withEndingsApart(example))
+            all.push_back(std::move(each));
+    }
+    return all;
+}
+
 Expected<PlayedLesson> handoutOf(const Lecture& lecture) {
     Lesson lesson{0, trimmed(lecture.title).empty() ? "Raft" : lecture.title};
-    lesson.notes = lecture.about;
+    if (hasOnlyWords(lecture.about))
+        lesson.opening.paragraphs = proseOf(lecture.about);
     std::set<std::uint32_t> numbers;
-    for (const Example& example : lecture.examples) {
+    for (const Example& example : examplesForHandout(lecture)) {
         if (example.slide) {
             lesson.parts.push_back(handoutOfSlide(example.title, *example.slide));
             continue;
         }
-        for (const Example& ending : withEndingsApart(example)) {
-            LessonPart part{"run", ending.run.cluster.seed, writeScenario(ending.run),
-                            ending.lesson.parts.front().steps};
-            std::string opening = "**" + literalLine(ending.title) + "**";
-            for (const std::string& paragraph : ending.lesson.notes)
-                opening = sideBySide(opening, paragraph);
-            part.steps.front().text.insert(0, opening + " ");
-            numberQuestions(part, numbers);
-            lesson.parts.push_back(std::move(part));
-        }
+        LessonPart part{"run", example.run.cluster.seed, writeScenario(example.run),
+                        example.lesson.parts.front().steps};
+        part.steps.front().text.insert(0, "**" + literalLine(example.title) + "** ");
+        numberQuestions(part, numbers);
+        lesson.parts.push_back(std::move(part));
     }
     std::vector<Error> problems;
     PlayedLesson played = play(

@@ -22,6 +22,15 @@ struct LectureSource {
     std::string bytes;
     LessonFile file;
     std::vector<Original> examples{};
+
+    /// Where the example at this position stands, and its section.
+    [[nodiscard]] const PartLines& placeOf(std::size_t origin) const {
+        return sectionOf(origin).parts[examples[origin].part];
+    }
+    [[nodiscard]] const LessonLines& sectionOf(std::size_t origin) const {
+        const Original& original = examples[origin];
+        return original.example.slide ? file.sections[original.lesson].lines : file.lines[original.lesson];
+    }
 };
 
 /// The steps that a file has for an example without any of its own.

@@ -2,6 +2,7 @@
 #include "raftcore/files/Json.h"
 #include "raftcore/files/PlainText.h"
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/ForeignNotes.h"
 #include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/files/lessons/LectureSource.h"
 #include "raftcore/files/lessons/MarkdownBlocks.h"
@@ -25,33 +26,26 @@ std::string headingLine(unsigned level, const std::string& title) {
     return std::string(level, '#') + " " + literalLine(headingOf(title)) + "\n";
 }
 
-std::string writtenParagraph(const std::string& paragraph) {
-    const std::size_t marker = markerLength(paragraph);
-    return paragraph.substr(0, marker) + asParagraph(paragraph.substr(marker));
-}
-
-std::string writtenParagraphs(const std::vector<std::string>& paragraphs,
-                              const std::function<std::string(const std::string&)>& write = writtenParagraph) {
-    std::string text;
-    bool followsPoint = false;
-    for (const std::string& each : paragraphs) {
-        const bool isPoint = each.starts_with("- ");
-        if (std::exchange(followsPoint, isPoint) && isPoint)
-            text.pop_back();
-        text += write(each) + "\n\n";
-    }
-    return text;
-}
-
-std::string writtenPicture(std::string path) {
-    for (const char* sign : {"\\", "<", ">"})
-        replaceAll(path, sign, std::string("\\") + sign);
-    return path.empty() ? "" : "![](<" + path + ">)";
+/// A line in which a picture has a different path, or is gone if that is empty.
+std::string withPictureReplaced(std::string line, const std::string& before, const std::string& after) {
+    const std::size_t path = line.find(before, std::min(line.find("!["), line.size()));
+    const std::size_t begin = path == std::string::npos ? line.find("![") : line.rfind("![", path);
+    if (begin == std::string::npos)
+        return line;
+    const bool isInPlace = path != std::string::npos && line[begin + 2] != '[' && !after.empty() &&
+                           after.find_first_of(line[path - 1] == '<' ? "<>\\" : "<>\\ ()") == std::string::npos;
+    if (isInPlace)
+        return line.replace(path, before.size(), after);
+    // It is like ![a](b), ![a][b] or ![[b]].
+    std::size_t end = line.find_first_of(")]", path == std::string::npos ? begin : path + before.size());
+    if (end != std::string::npos && line[end] == ']' && end + 1 < line.size() &&
+        std::string_view("([]").find(line[end + 1]) != std::string_view::npos)
+        end = line.find_first_of(")]", end + 1);
+    return line.replace(begin, std::min(end, line.size() - 1) + 1 - begin, after.empty() ? "" : writtenPicture(after));
 }
 
 std::string writtenSlide(const std::string& title, const TextSlide& slide, const std::string& notes) {
-    std::string text = headingLine(2, title) + "\n" + writtenParagraphs(slide.paragraphs);
-    text += slide.picture.empty() ? "" : writtenPicture(slide.picture) + "\n\n";
+    const std::string text = headingLine(2, title) + "\n" + writtenBlocks(slide);
     return notes.empty() ? text.substr(0, text.size() - 1) : text + quotationOf(notes);
 }
 
@@ -125,17 +119,19 @@ std::vector<LessonStep> stepsToWrite(const LessonPart& written, const Example& e
     std::vector<Error> problems;
     const auto played = std::make_shared<const PlayedLesson>(play(
         lesson, [&example](const LessonPart&) { return example.run; }, problems));
-    const bool fits = problems.empty() && examplesOf(stopsOf(played)).front().lesson.parts.front().steps == part.steps;
+    // A step that does not fit has the same problem as before.
+    const bool fits = examplesOf(stopsOf(played)).front().lesson.parts.front().steps == part.steps;
     return fits ? lesson.parts.front().steps : part.steps;
 }
 
 class LectureWriter {
 public:
-    LectureWriter(const Lecture& lecture, const LectureSource& source, const IsRunFound& isFound)
+    LectureWriter(const Lecture& lecture, const LectureSource& source, const LectureTarget& target)
         : lecture_(lecture)
         , source_(source)
-        , isFound_(isFound)
-        , lines_(inUtf8(source.bytes)) {}
+        , isFound_(target.isFound)
+        , lines_(inUtf8(source.bytes))
+        , numbers_(target.takenNumbers) {}
 
     Expected<std::string> write() {
         for (const Example* example : runsIn(lecture_.examples)) {
@@ -155,23 +151,14 @@ public:
             if (!done.contains(origin))
                 addLinkDefinitions(placeOf(origin).all);
         }
-        if (runsIn(lecture_.examples).empty() && text_.find(kLectureMark) == std::string::npos)
-            addText(std::string(kLectureMark) + "\n");
-        return encodedLike(source_.bytes, text_);
+        return text_;
     }
 
 private:
     [[nodiscard]] bool isInFile(const Example& example) const {
         return example.origin && *example.origin < source_.examples.size();
     }
-    [[nodiscard]] const LessonLines& sectionOf(std::size_t origin) const {
-        const LectureSource::Original& original = source_.examples[origin];
-        return original.example.slide ? source_.file.sections[original.lesson].lines
-                                      : source_.file.lines[original.lesson];
-    }
-    [[nodiscard]] const PartLines& placeOf(std::size_t origin) const {
-        return sectionOf(origin).parts[source_.examples[origin].part];
-    }
+    [[nodiscard]] const PartLines& placeOf(std::size_t origin) const { return source_.placeOf(origin); }
     [[nodiscard]] bool isUnderlined(LineRange heading) const {
         return !trimmed(lines_.line(heading.first)).starts_with('#');
     }
@@ -209,7 +196,7 @@ private:
     void retitle(LineRange heading, unsigned level, const std::string& title) {
         const std::string words = literalLine(headingOf(title));
         // Above a line, "1. Elections" would be a list.
-        if (isUnderlined(heading) && (isAsciiLetter(words[0]) || isBeyondAscii(words[0])))
+        if (isUnderlined(heading) && (isAsciiLetter(words[0]) || isBeyondAscii(words[0])) && !beginsForeignNote(words))
             lines_.replace(heading, words + "\n");
         else
             lines_.replace({heading.first, heading.last + (isUnderlined(heading) ? 1 : 0)}, headingLine(level, title));
@@ -218,7 +205,7 @@ private:
     void addHead() {
         if (source_.examples.empty()) {
             Lesson head{0, headingOf(lecture_.title)};
-            head.notes = lecture_.about;
+            head.opening = lecture_.about;
             return addText(writeLesson(head, quotationOf(lecture_.notes)));
         }
         const LessonFile& file = source_.file;
@@ -231,25 +218,9 @@ private:
         addLines({1, file.frontMatter.last});
         if (file.heading.first != 0 && isRenamed)
             retitle(file.heading, 1, lecture_.title);
-        else if (file.heading.first == 0 && (isRenamed || hasNewOpening || isLastOneLeft()))
+        else if (file.heading.first == 0 && (isRenamed || hasNewOpening))
             addText(headingLine(1, lecture_.title));
         addLines({file.frontMatter.last + 1, placeOf(0).all.first - 1});
-    }
-
-    /// To be read as a lecture again, a single lesson needs a title above it, and its run inside.
-    [[nodiscard]] bool isLastOneLeft() const {
-        const std::vector<const Example*> runs = runsIn(lecture_.examples);
-        const auto isRun = [](const LectureSource::Original& each) { return !each.example.slide; };
-        const auto first = std::find_if(source_.examples.begin(), source_.examples.end(), isRun);
-        if (runs.empty() || first == source_.examples.end())
-            return false;
-        const auto isInFirstLesson = [&runs](const Example* each) {
-            return each->hasSteps() && each->title == runs.front()->title && each->notes.empty();
-        };
-        const bool isChanged = std::ssize(runs) != std::count_if(first, source_.examples.end(), isRun) ||
-                               runs.front()->notes != first->example.notes ||
-                               runs.front()->lesson != first->example.lesson;
-        return isChanged && (runs.size() == 1 || std::all_of(runs.begin(), runs.end(), isInFirstLesson));
     }
 
     Expected<void> addNew(const Example& example) {
@@ -270,26 +241,42 @@ private:
 
     Expected<void> addKept(const Example& example) {
         const LectureSource::Original& original = source_.examples[*example.origin];
-        const LessonLines& lesson = sectionOf(*example.origin);
+        const LessonLines& lesson = source_.sectionOf(*example.origin);
         const PartLines& place = placeOf(*example.origin);
         const bool hasHeading = original.part == 0 && lesson.level > 0;
         if (hasHeading && example.title != original.example.title)
             retitle(lesson.heading, lesson.level, example.title);
-        // The later runs of a lesson share its heading, for as long as they follow it and keep its title.
-        if (!hasHeading && (nextLine_ != place.all.first || example.title != lastTitle_))
+        const bool getsHeading = !hasHeading && !sharesHeading(example, original.example);
+        if (getsHeading)
             addText(headingLine(2, example.title));
         lastTitle_ = example.title;
+        isAfterRun_ = !example.slide || (!hasHeading && !getsHeading);
+        isLastChanged_ = example != original.example;
         if (example.slide) {
             const TextSection& section = source_.file.sections[original.lesson];
             editParagraphs(section, example.slide->paragraphs);
-            if (example.slide->picture != section.slide.picture)
-                editPicture(section, example.slide->picture);
+            editPictures(section, example.slide->pictures);
         }
         return (example.slide ? Expected<void>() : editRun(example, original.example)).map([&] {
             if (example.notes != original.example.notes)
                 editNotes(place, example.notes);
             addLines(place.all);
         });
+    }
+
+    /// The later runs of a lesson and the texts after its runs share its heading, for as long as they follow it and
+    /// keep its title.
+    [[nodiscard]] bool sharesHeading(const Example& example, const Example& original) const {
+        if (nextLine_ != placeOf(*example.origin).all.first || example.title != lastTitle_ || !isAfterRun_)
+            return false;
+        if (!example.slide)
+            return true;
+        // Right below steps, a list would be taken for more of them.
+        const std::vector<std::string>& paragraphs = example.slide->paragraphs;
+        const auto first = std::find_if(paragraphs.begin(), paragraphs.end(),
+                                        [](const std::string& each) { return slideBlockOf(each).isText(); });
+        const bool beginsWithList = first != paragraphs.end() && markerLength(*first) > 0;
+        return !example.slide->empty() && (!beginsWithList || (!isLastChanged_ && example.slide == original.slide));
     }
 
     Expected<void> editRun(const Example& example, const Example& original) {
@@ -301,7 +288,7 @@ private:
         // Steps that only repeat the captions have their endings without naming them.
         const bool mustNameEndings = !example.endings.empty() && example.lesson != original.lesson;
         const bool isSameView = viewInFile(example) == viewInFile(original) && !mustNameEndings;
-        const bool mayBeNamed = (!isFound_ || isFound_(before)) && !(isLastOneLeft() && !before.steps.empty());
+        const bool mayBeNamed = !isFound_ || isFound_(before);
         if (isSameRun && !isSameView && !before.run.empty() && !viewInFile(example).empty()) {
             after.run = withViewReplaced(before.run, viewInFile(example));
         } else if (!isSameRun || !isSameView || (before.run.empty() && !mayBeNamed)) {
@@ -309,6 +296,7 @@ private:
             if (!run)
                 return tl::unexpected(run.error());
             after.run = *run;
+            after.seed = example.run.cluster.seed;
         }
         if (!example.hasSteps() && !isSameRun && !before.steps.empty()) {
             before.steps = original.hasSteps() ? before.steps : stepsFromCaptions(original.run);
@@ -346,61 +334,149 @@ private:
         const auto gapTo = [&file](std::size_t line) {
             return line == 0 || line > file.count() || trimmed(file.line(line)).empty() ? "" : "\n";
         };
-        if (before.size() == after.size()) {
+        const auto isNested = [](const std::string& each) { return each.starts_with(' '); };
+        const bool hasNesting =
+            std::any_of(before.begin(), before.end(), isNested) || std::any_of(after.begin(), after.end(), isNested);
+        if (hasNesting ? std::equal(before.begin(), before.end(), after.begin(), after.end(), hasSamePlaceInList)
+                       : before.size() == after.size()) {
             for (std::size_t i = 0; i < before.size(); ++i) {
-                const bool staysPoint = markerLength(before[i]) > 0 && before[i][0] == after[i][0];
-                const std::string_view line = file.line(section.paragraphs[i].first);
-                const std::string indent(line.substr(0, line.find_first_not_of(" \t")));
                 const LineRange place = section.paragraphs[i];
-                if (before[i] != after[i])
-                    lines_.replace(place, staysPoint ? indent + write(after[i]) + "\n"
-                                                     : gapTo(place.first - 1) + write(after[i]) + "\n" +
-                                                           gapTo(place.last + 1));
+                const std::string_view line = file.line(place.first);
+                const std::string indent(line.substr(0, line.find_first_not_of(" \t")));
+                const bool staysPoint = markerLength(trimmed(before[i])) > 0 && hasSamePlaceInList(before[i], after[i]);
+                if (before[i] == after[i])
+                    continue;
+                std::string text = (staysPoint || isNested(before[i]) ? indent : "") + write(after[i]);
+                if (isNested(before[i]) && !slideBlockOf(after[i]).isText())
+                    replaceAll(text, "\n", "\n" + indent);
+                lines_.replace(place,
+                               staysPoint ? text + "\n" : gapTo(place.first - 1) + text + "\n" + gapTo(place.last + 1));
             }
             return;
         }
-        const auto [old, added] = std::mismatch(before.begin(), before.end(), after.begin(), after.end());
-        const auto [oldEnd, addedEnd] =
+        // New points cannot follow the indentation of their author, so nested lists are written anew.
+        auto [old, added] = std::mismatch(before.begin(), before.end(), after.begin(), after.end());
+        auto [oldEnd, addedEnd] =
             std::mismatch(before.rbegin(), std::reverse_iterator(old), after.rbegin(), std::reverse_iterator(added));
+        if (hasNesting)
+            std::tie(old, added, oldEnd, addedEnd) =
+                std::tuple(before.begin(), after.begin(), before.rbegin(), after.rbegin());
         const auto first = static_cast<std::size_t>(old - before.begin());
         for (std::size_t i = first; i < static_cast<std::size_t>(before.rend() - oldEnd); ++i)
             lines_.replace(section.paragraphs[i], {});
-        if (added == addedEnd.base())
-            return;
-        const LineRange heading = section.lines.heading;
-        lines_.insertAfter(first > 0 ? section.paragraphs[first - 1].last
-                                     : heading.last + (isUnderlined(heading) ? 1 : 0),
-                           "\n" + writtenParagraphs({added, addedEnd.base()}, write));
+        if (added != addedEnd.base())
+            insertBlocks(section, first, writtenBlocks({{added, addedEnd.base()}}, write));
     }
 
-    void editPicture(const TextSection& section, const std::string& picture) {
-        if (section.pictureLine == 0)
-            return lines_.insertAfter(section.lines.parts.front().all.last, "\n" + writtenPicture(picture) + "\n\n");
-        std::string line(lines_.line(section.pictureLine));
-        const std::size_t begin = line.find("![");
-        line.replace(begin, line.find_last_of(")]") + 1 - begin, writtenPicture(picture));
-        lines_.replace({section.pictureLine, section.pictureLine}, line + "\n");
+    static bool hasSamePlaceInList(const std::string& before, const std::string& after) {
+        const SlideBlock one = slideBlockOf(before);
+        const SlideBlock other = slideBlockOf(after);
+        return one.depth == other.depth && one.kind == other.kind && one.marker == other.marker;
+    }
+
+    /// After this many of a section's paragraphs.
+    void insertBlocks(const TextSection& section, std::size_t count, const std::string& text) {
+        const LineRange heading = section.lines.heading;
+        if (count > 0)
+            lines_.insertAfter(section.paragraphs[count - 1].last, "\n" + text);
+        else if (heading.first != 0)
+            lines_.insertAfter(heading.last + (isUnderlined(heading) ? 1 : 0), "\n" + text);
+        else
+            lines_.insertBefore(section.lines.parts.front().all.first, "\n" + text);
+    }
+
+    void editPictures(const TextSection& section, const std::vector<std::string>& after) {
+        const std::vector<std::string>& before = section.slide.pictures;
+        std::map<std::size_t, std::string> changed;
+        for (std::size_t i = 0, kept = 0; i < before.size(); ++i) {
+            const bool isGone =
+                before.size() - i > after.size() - kept && (kept == after.size() || before[i] != after[kept]);
+            const std::string path = isGone ? std::string() : after[kept++];
+            if (path == before[i])
+                continue;
+            std::string& line =
+                changed.try_emplace(section.pictureLines[i], lines_.line(section.pictureLines[i])).first->second;
+            line = withPictureReplaced(line, before[i], path);
+        }
+        for (const auto& [number, line] : changed)
+            lines_.replace({number, number}, line + "\n");
+        if (after.size() <= before.size())
+            return;
+        const std::string added = writtenBlocks({{}, {after.begin() + std::ssize(before), after.end()}});
+        if (!before.empty() &&
+            (section.paragraphs.empty() || section.pictureLines.back() > section.paragraphs.back().last))
+            lines_.insertAfter(section.pictureLines.back(), "\n" + added);
+        else
+            insertBlocks(section, section.paragraphs.size(), added);
     }
 
     const Lecture& lecture_;
     const LectureSource& source_;
-    const IsRunFound& isFound_;
+    const std::function<bool(const LessonPart&)>& isFound_;
     EditedLines lines_;
     std::string text_;
     /// The line of the old file that follows what was added last; 0 after new text.
     std::size_t nextLine_ = 1;
     std::string lastTitle_ = source_.file.title;
+    /// About the example that was added last: whether a run stands between its heading and its end, and whether it was
+    /// edited.
+    bool isAfterRun_ = true;
+    bool isLastChanged_ = false;
     std::set<std::uint32_t> numbers_;
 };
 
+bool hasUpgradeNotice(const LessonFile& file) {
+    return std::any_of(file.notices.begin(), file.notices.end(),
+                       [](const FileNotice& each) { return each.isAboutUpgrade; });
+}
+
+/// An author's own file is marked only if it would otherwise be read as something else, or with a new notice.
+std::string withMarkIfNeeded(const std::string& text, const Lecture& lecture) {
+    const auto plain = readLessonFile(text);
+    if (plain && plain->mark && plain->kind == LessonFileKind::lecture)
+        return text;
+    const bool isNeeded = !plain || plain->kind != LessonFileKind::lecture;
+    const bool isWanted = !lecture.source || lecture.isConfirmed || lecture.source->file.mark ||
+                          (plain && hasUpgradeNotice(*plain) && !hasUpgradeNotice(lecture.source->file));
+    if (!isNeeded && !isWanted)
+        return text;
+    const EditedLines lines(text);
+    const std::size_t above = lecture.source ? lecture.source->file.frontMatter.last : 0;
+    std::string marked = lines.text({1, above}) + lines.withEndings(markText(LessonFileKind::lecture) + "\n\n") +
+                         lines.text({above + 1, lines.count()});
+    // A marked file is read more strictly.
+    return isNeeded || readLessonFile(marked) ? marked : text;
+}
+
+std::string withPicturesMoved(const std::string& text, const LessonFile& file, const LectureTarget& target) {
+    EditedLines lines(text);
+    std::map<std::size_t, std::string> changed;
+    for (const PictureLine& picture : file.pictures) {
+        const std::string path = target.pathOf ? target.pathOf(picture.path) : picture.path;
+        if (path == picture.path)
+            continue;
+        std::string& line = changed.try_emplace(picture.line, lines.line(picture.line)).first->second;
+        line = withPictureReplaced(line, picture.path, path);
+    }
+    for (const auto& [number, line] : changed)
+        lines.replace({number, number}, line + "\n");
+    return lines.text();
+}
+
 } // namespace
 
-Expected<std::string> writeLecture(const Lecture& lecture, const IsRunFound& isFound) {
+Expected<std::string> writeLecture(const Lecture& lecture, const LectureTarget& target) {
     const LectureSource none;
-    auto text = LectureWriter(lecture, lecture.source ? *lecture.source : none, isFound).write();
-    if (const auto read = readLessonFile(text.value_or("")); text && !read)
-        return tl::unexpected(read.error().front());
-    return text;
+    const LectureSource& source = lecture.source ? *lecture.source : none;
+    return LectureWriter(lecture, source, target)
+        .write()
+        .and_then([&](const std::string& plain) -> Expected<std::string> {
+            const std::string text = withMarkIfNeeded(plain, lecture);
+            const auto read = readLessonFile(text);
+            if (!read)
+                return tl::unexpected(read.error().front());
+            return encodedLike(source.bytes, withPicturesMoved(text, *read, target));
+        });
 }
 
 } // namespace raft

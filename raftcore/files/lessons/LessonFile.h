@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/files/lessons/FileMark.h"
 #include "raftcore/files/lessons/MarkdownBlocks.h"
+#include "raftcore/files/lessons/Notices.h"
 #include "raftcore/lesson/Lesson.h"
 
 #include <map>
@@ -62,39 +64,39 @@ struct LessonLines {
     std::vector<PartLines> parts{};
 };
 
-/// A section without a scenario.
+/// A section without a scenario, or the text that follows a run. The latter has no heading of its own.
 struct TextSection {
     std::string title{};
     TextSlide slide{};
     /// With one part, of which only `all` and `notes` are set.
     LessonLines lines{};
     std::vector<LineRange> paragraphs{};
-    /// 0 if it has no picture.
-    std::size_t pictureLine = 0;
+    std::vector<std::size_t> pictureLines{};
 };
 
-/// A lecture of text slides alone has this line, since nothing else tells it from any other Markdown.
-inline constexpr std::string_view kLectureMark = "<!-- Raftarium lecture -->";
+struct PictureLine {
+    std::string path{};
+    std::size_t line = 0;
+};
 
 struct LessonFile {
-    /// At least one unless the file has `kLectureMark`, and where each of them stands.
+    LessonFileKind kind = LessonFileKind::lesson;
+    std::optional<FileMark> mark{};
+    /// At least one unless the file is marked as a lecture, and where each of them stands.
     std::vector<Lesson> lessons{};
     std::vector<LessonLines> lines{};
-    /// The title above the first lesson, or else that of the front matter, and the paragraphs below it.
+    /// The title above the first lesson, or else that of the front matter, and what stands below it.
     std::string title{};
-    std::vector<std::string> about{};
+    TextSlide about{};
     LineRange heading{};
     LineRange frontMatter{};
-    /// The lines of prose between and after steps, which no lesson shows.
-    std::vector<std::size_t> unshown{};
     /// The quotations below the title.
     std::vector<LineRange> notes{};
     std::vector<TextSection> sections{};
+    /// Those of all slides.
+    std::vector<PictureLine> pictures{};
+    std::vector<FileNotice> notices{};
 };
-
-inline Text unshownText(std::size_t line) {
-    return {QT_TRANSLATE_NOOP("text", "The text in line %1 belongs to no step, so it is not shown."), {number(line)}};
-}
 
 using BlockFinder = std::vector<MarkdownBlock> (*)(std::string_view);
 
@@ -104,10 +106,21 @@ tl::expected<LessonFile, std::vector<Error>> readLessonFile(std::string_view tex
 /// Only its lessons; there is at least one.
 tl::expected<std::vector<Lesson>, std::vector<Error>> readLessons(std::string_view text);
 
+/// The same with the questions, answers and hints as they were typed, with all their Markdown.
+tl::expected<std::vector<Lesson>, std::vector<Error>> readLessonsAsTyped(std::string_view text);
+
 /// The text for a file with one lesson. Reading it gives the same lesson. `quotation` goes above its first scenario.
 std::string writeLesson(const Lesson& lesson, const std::string& quotation = {});
-/// Keeps a text from beginning a heading, a quotation, a list or code.
+/// Keeps a text from beginning a heading, a quotation, a list, code or a speaker's note.
 std::string asParagraph(std::string text);
+/// A paragraph of a slide as Markdown, without its indentation and its last line feed.
+std::string writtenParagraph(const std::string& paragraph);
+/// The same with both.
+std::string indentedLike(const std::string& paragraph, std::string written);
+std::string writtenPicture(std::string path);
+/// All that a slide has, with an empty line after each block.
+std::string writtenBlocks(const TextSlide& slide,
+                          const std::function<std::string(const std::string&)>& write = writtenParagraph);
 /// Notes as a quotation, and the opposite.
 std::string quotationOf(const std::string& notes, const std::string& indent = {});
 std::string notesIn(const EditedLines& lines, const std::vector<LineRange>& quotations);

@@ -111,6 +111,17 @@ void respellMarker(std::string& line) {
         line.replace(begin, end, digits > 0 ? std::string(item.substr(0, digits)) + ". " : "- ");
 }
 
+/// Obsidian writes a picture as "![[net.png]]", or with a width as "![[net.png|300]]".
+void respellPictures(std::string& line) {
+    for (std::size_t begin = line.find("![["); begin != std::string::npos; begin = line.find("![[", begin + 1)) {
+        const std::size_t end = line.find("]]", begin);
+        if (end == std::string::npos || line.find('`') < begin)
+            return;
+        const std::string name = line.substr(begin + 3, end - begin - 3);
+        line.replace(begin, end + 2 - begin, "![](<" + name.substr(0, name.find('|')) + ">)");
+    }
+}
+
 } // namespace
 
 std::string respelled(std::string_view lesson) {
@@ -128,6 +139,7 @@ std::string respelled(std::string_view lesson) {
             const std::size_t indent = line.find_first_not_of(" \t");
             std::string plain = LineSpelling(line.substr(indent)).text();
             respellMarker(plain);
+            respellPictures(plain);
             text.append(line.substr(0, indent)).append(plain);
         }
         if (end == std::string_view::npos)

@@ -104,8 +104,7 @@ void LessonStepReader::readStep(std::string_view line, LessonPart& part) {
     const auto marks = moment && cursor.take("[") ? cursor.upToClosing() : std::nullopt;
     endStep();
     if (!marks) {
-        add(number_, QT_TRANSLATE_NOOP("text", "the step cannot be read"),
-            QT_TRANSLATE_NOOP("text", "allowed: 1. `{\"quiet\":true}` [S1] Text"));
+        add(number_, kUnreadableStep, kAllowedStep);
         return;
     }
     if (auto read = readMoment(*moment))
@@ -275,7 +274,7 @@ void LessonStepReader::readChoice(std::string_view line) {
         return;
     }
     if (isLabelled) {
-        choice.label = withoutMarkup(std::string(*label));
+        choice.label = keepsMarkup_ ? std::string(*label) : withoutMarkup(std::string(*label));
         choice.condition = *condition;
     } else if (*label != "right") {
         choice.values = valuesOf(withoutMarkup(std::string(*label)));

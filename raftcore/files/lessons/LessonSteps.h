@@ -12,8 +12,13 @@ inline constexpr std::string_view kHintLabel = "**Hint.**";
 inline constexpr std::string_view kDetourLabel = "**Not if**";
 inline constexpr std::string_view kInWindowLabel = "**In the window.**";
 
+inline constexpr const char* kUnreadableStep = QT_TRANSLATE_NOOP("text", "the step cannot be read");
+inline constexpr const char* kAllowedStep = QT_TRANSLATE_NOOP("text", "allowed: 1. `{\"quiet\":true}` [S1] Text");
+
 class LessonStepReader {
 public:
+    /// Lets the labels of answers keep their Markdown.
+    void keepMarkup() { keepsMarkup_ = true; }
     /// The line that the next texts and their problems are on.
     void setLine(std::size_t number) { number_ = number; }
     /// "`moment` [highlights] text". The step is added to the part, if it can be read.
@@ -25,6 +30,7 @@ public:
     /// What follows belongs to no step.
     void endStep();
     [[nodiscard]] bool isInStep() const { return step_ != nullptr; }
+    [[nodiscard]] bool isInQuestion() const { return question_ != nullptr; }
 
     void add(std::size_t line, Text problem, Text allowed = {});
     [[nodiscard]] const std::vector<Error>& problems() const { return problems_; }
@@ -42,6 +48,7 @@ private:
     void readKind(std::string_view name, Question& question);
     void readChoice(std::string_view line);
 
+    bool keepsMarkup_ = false;
     std::size_t number_ = 0;
     std::vector<Error> problems_;
     LessonStep* step_ = nullptr;

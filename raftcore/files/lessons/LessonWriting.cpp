@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/ScenarioFileParts.h"
+#include "raftcore/files/lessons/ForeignNotes.h"
 #include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/files/lessons/LessonSteps.h"
 #include "raftcore/files/lessons/MarkdownBlocks.h"
@@ -213,6 +214,47 @@ std::string asParagraph(std::string text) {
         if (sign > 0 ? rest.starts_with(". ") || rest.starts_with(") ") : rest.find_first_of("#>+-~[") == 0)
             text.insert(sign, "\\");
     }
+    if (!beginsForeignNote(text))
+        return text;
+    constexpr std::string_view kWideColon = "：";
+    const std::size_t sign = text.find_first_of(":?^{<");
+    // A backslash works only before a sign of ASCII.
+    return text.find(kWideColon) < sign ? text.replace(text.find(kWideColon), kWideColon.size(), "&#65306;")
+                                        : text.insert(std::min(sign, text.size()), "\\");
+}
+
+std::string writtenParagraph(const std::string& paragraph) {
+    SlideBlock block = slideBlockOf(paragraph);
+    block.depth = 0;
+    if (block.isText())
+        block.text = asParagraph(block.text);
+    return paragraphOf(block);
+}
+
+std::string indentedLike(const std::string& paragraph, std::string written) {
+    // Four spaces are enough below "- " and below "12. ", and too few to make code.
+    const std::string indent(std::size_t{4} * slideBlockOf(paragraph).depth, ' ');
+    replaceAll(written, "\n", "\n" + indent);
+    return indent + written + "\n";
+}
+
+std::string writtenPicture(std::string path) {
+    for (const char* sign : {"\\", "<", ">"})
+        replaceAll(path, sign, std::string("\\") + sign);
+    return "![](<" + path + ">)";
+}
+
+std::string writtenBlocks(const TextSlide& slide, const std::function<std::string(const std::string&)>& write) {
+    std::string text;
+    bool followsPoint = false;
+    for (const std::string& each : slide.paragraphs) {
+        const bool isPoint = slideBlockOf(each).marker == "-";
+        if (std::exchange(followsPoint, isPoint) && isPoint)
+            text.pop_back();
+        text += indentedLike(each, write(each)) + "\n";
+    }
+    for (const std::string& picture : slide.pictures)
+        text += writtenPicture(picture) + "\n\n";
     return text;
 }
 
@@ -230,8 +272,8 @@ std::string writeLesson(const Lesson& lesson, const std::string& quotation) {
             minutes + (minutes.empty() || lesson.section.empty() ? "" : " · ") + literalLine(lesson.section);
         text += (both.empty() ? "" : " " + both) + "\n";
     }
-    for (const std::string& note : lesson.notes)
-        text += "\n" + asParagraph(note) + "\n";
+    text += "\n" + writtenBlocks(lesson.opening);
+    text.pop_back();
     if (!quotation.empty())
         text += "\n" + quotation;
     for (const LessonPart& part : lesson.parts)
@@ -255,8 +297,9 @@ void editPart(EditedLines& lines, const PartLines& place, const LessonPart& befo
     if (sharesLines(place)) {
         for (std::size_t i = 0; i < place.steps.size(); ++i)
             StepLines(lines, place, i).remove();
-        lines.replace(place.scenario, scenarioLine(after));
     }
+    if (sharesLines(place) || before.seed != after.seed)
+        lines.replace(place.scenario, scenarioLine(after));
     if (isRunNew)
         lines.insertAfter(place.scenario.last, runBlock(after.run));
     if (sharesLines(place))

@@ -130,6 +130,12 @@ bool looksLikeLessonLine(std::string_view line) {
            (trimmed(line).starts_with("- **Q") && hasPiece(line, "`{"));
 }
 
+bool looksLikeAnswer(std::string_view line) {
+    const std::string_view item = trimmed(line);
+    return line.starts_with("    ") && item.starts_with("- ") &&
+           (hasPiece(item, "`: ") || item.substr(0, item.find(' ', 2)).ends_with(':'));
+}
+
 std::vector<MarkdownBlock> plainBlocks(std::string_view text) {
     std::vector<MarkdownBlock> blocks;
     CodeFence fence;
@@ -144,10 +150,13 @@ std::vector<MarkdownBlock> plainBlocks(std::string_view text) {
         const bool isHeading = level > 0 && level < whole.size() && whole[level] == ' ';
         const bool isBlank = line.find_first_not_of("-=*_ ") == std::string_view::npos;
         if (isCode && !wasCode) {
-            blocks.push_back({BlockKind::code, {}, {number + 1, number}});
+            blocks.push_back({BlockKind::code, {}, {number + 1, number}, 0, 0, {number, number + 1}});
         } else if (fence.isOpen()) {
             blocks.back().text.append(whole).append("\n");
             blocks.back().lines.last = number;
+            blocks.back().fenced.last = number + (text.empty() ? 0 : 1);
+        } else if (line.starts_with("<!--") && line.ends_with("-->")) {
+            blocks.push_back({BlockKind::comment, {}, {number, number}});
         } else if (isHeading) {
             blocks.push_back({BlockKind::heading,
                               std::string(trimmed(whole.substr(level))),
@@ -161,7 +170,7 @@ std::vector<MarkdownBlock> plainBlocks(std::string_view text) {
         } else if (!isCode && !isBlank) {
             blocks.push_back(blockOfLine(line, {number, number}));
         }
-        mayContinue = !isCode && !isBlank && !isHeading;
+        mayContinue = !isCode && !isBlank && !isHeading && blocks.back().kind != BlockKind::comment;
     }
     for (MarkdownBlock& block : blocks) {
         readLeadingEmphasis(block);
@@ -183,6 +192,11 @@ std::vector<MarkdownBlock> withStepsApart(std::vector<MarkdownBlock> blocks) {
             pieces.push_back(std::move(block));
     }
     return pieces;
+}
+
+bool isRule(std::string_view line) {
+    return line.find_first_not_of("-*_ \t") == std::string_view::npos &&
+           std::count_if(line.begin(), line.end(), [](char sign) { return sign != ' ' && sign != '\t'; }) >= 3;
 }
 
 bool isLinkDefinition(std::string_view line) {

@@ -19,8 +19,10 @@ struct MarkdownBlock {
         bullet,   ///< the same in any other list
         quotation,
         code,
-        picture,  ///< its text is the path
-        unclosed, ///< code or a comment that lacks its end, and so hides steps or scenarios
+        table,    ///< its text is that of `paragraphOf`
+        picture,  ///< its text is the path; it follows the paragraph that it stands in
+        comment,  ///< has no text
+        unclosed, ///< code or a comment that lacks its end
     };
     Kind kind = Kind::paragraph;
     /// In the form that `runsOf` reads, with the line breaks of the file. Code is verbatim, and a quotation has none.
@@ -31,9 +33,13 @@ struct MarkdownBlock {
     unsigned level = 0;
     /// How many bytes at the beginning of the text are emphasized.
     std::size_t emphasized = 0;
+    /// The lines of code with its fences; empty if it has none.
+    LineRange fenced{};
+
+    [[nodiscard]] LineRange allLines() const { return fenced.first == 0 ? lines : fenced; }
 };
 
-/// The blocks of a text as `respelled` gives it, without comments, rules and tables. md4c finds them. No
+/// The blocks of a text as `respelled` gives it, without rules and blocks of HTML. md4c finds them. No
 /// system packages that library for WebAssembly, so the browser's program defines this as `plainBlocks`.
 std::vector<MarkdownBlock> markdownBlocks(std::string_view text);
 
@@ -44,6 +50,8 @@ std::vector<MarkdownBlock> plainBlocks(std::string_view text);
 /// emphasis and line breaks of the file where it can. None of the three ends with a line feed.
 std::string editedBlock(const EditedLines& file, LineRange block, const std::string& before, const std::string& after);
 
+/// Whether a line is like "---" or "* * *".
+bool isRule(std::string_view line);
 /// Whether a line is like "[paper]: https://…", which serves the whole file.
 bool isLinkDefinition(std::string_view line);
 
@@ -53,6 +61,9 @@ bool looksLikeScenario(std::string_view line);
 bool looksLikeStep(std::string_view line);
 /// Whether a line is one of the two, or a question.
 bool looksLikeLessonLine(std::string_view line);
+
+/// Whether a line, with its indentation, is like "     - Both `leaders==2`: why" or "     - 3: why".
+bool looksLikeAnswer(std::string_view line);
 
 /// Splits paragraphs in which steps have run together. In Markdown, only "1." can interrupt a paragraph, and for Pandoc
 /// no list can. So a step right below a scenario's line can be a part of that line, and formatters then join the two.

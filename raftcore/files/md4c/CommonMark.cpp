@@ -119,11 +119,15 @@ private:
             ++skipped_;
             return;
         }
+        if (table_)
+            return enterPartOfTable(type, detail);
         // The text of an item in a tight list is not in a paragraph, so the next block ends it.
         finish(MD_BLOCK_P);
         isVerbatim_ = type == MD_BLOCK_CODE || type == MD_BLOCK_HTML;
-        if (type == MD_BLOCK_QUOTE || type == MD_BLOCK_TABLE)
+        if (type == MD_BLOCK_QUOTE)
             skipped_ = 1;
+        else if (type == MD_BLOCK_TABLE)
+            table_ = SlideBlock{SlideBlock::Kind::table};
         else if (type == MD_BLOCK_UL || type == MD_BLOCK_OL)
             lists_.push_back(type == MD_BLOCK_OL ? Kind::numbered : Kind::bullet);
         else if (type == MD_BLOCK_LI)
@@ -134,10 +138,30 @@ private:
             isFenced_ = static_cast<const MD_BLOCK_CODE_DETAIL*>(detail)->fence_char != 0;
     }
 
+    void enterPartOfTable(MD_BLOCKTYPE type, const void* detail) {
+        using Align = SlideBlock::Align;
+        if (type == MD_BLOCK_TR)
+            table_->rows.emplace_back();
+        if (type != MD_BLOCK_TH)
+            return;
+        const MD_ALIGN align = static_cast<const MD_BLOCK_TD_DETAIL*>(detail)->align;
+        table_->columns.push_back(align == MD_ALIGN_RIGHT    ? Align::right
+                                  : align == MD_ALIGN_CENTER ? Align::center
+                                                             : Align::left);
+    }
+
     void leave(MD_BLOCKTYPE type) {
         if (skipped_ > 0 && --skipped_ > 0)
             return;
+        if (type == MD_BLOCK_TH || type == MD_BLOCK_TD) {
+            MarkdownBlock cell;
+            std::exchange(words_, {}).finish(cell);
+            table_->rows.back().push_back(std::move(cell.text));
+        }
+        if (table_ && type != MD_BLOCK_TABLE)
+            return;
         finish(type);
+        table_.reset();
         block_ = {};
         words_ = {};
         isVerbatim_ = false;
@@ -148,9 +172,7 @@ private:
     void add(MD_TEXTTYPE type, std::string_view text) {
         const std::less<const char*> isBefore;
         if (!isBefore(text.data(), text_.data()) && isBefore(text.data(), text_.data() + text_.size())) {
-            const auto next =
-                std::upper_bound(starts_.begin(), starts_.end(), static_cast<std::size_t>(text.data() - text_.data()));
-            block_.lines.last = range_.first + static_cast<std::size_t>(next - starts_.begin()) - 1;
+            block_.lines.last = lineAt(static_cast<std::size_t>(text.data() - text_.data()));
             if (block_.lines.first == 0)
                 block_.lines.first = block_.lines.last;
         }
@@ -160,43 +182,111 @@ private:
             words_.add(type, text);
     }
 
+    [[nodiscard]] std::size_t lineAt(std::size_t offset) const {
+        return range_.first +
+               static_cast<std::size_t>(std::upper_bound(starts_.begin(), starts_.end(), offset) - starts_.begin()) - 1;
+    }
+
     /// A picture need not have any text by which to find its line.
     void addPicture(const MD_ATTRIBUTE& path) {
-        for (std::size_t number = done_ + 1; skipped_ == 0 && path.size > 0 && number <= range_.last; ++number) {
-            if (line(number).find("![") != std::string_view::npos)
-                return blocks_.push_back({Kind::picture, std::string(path.text, path.size), {number, number}});
-        }
+        const std::size_t from = std::max(done_ + 1, block_.lines.last) - range_.first;
+        if (skipped_ > 0 || from >= starts_.size())
+            return;
+        const std::size_t at = text_.find("![", std::max(afterPicture_, starts_[from]));
+        if (at == std::string::npos || path.size == 0)
+            return;
+        afterPicture_ = at + 1;
+        pictures_.push_back({Kind::picture,
+                             std::string(path.text, path.size),
+                             {lineAt(at), lineAt(at)},
+                             static_cast<unsigned>(lists_.size())});
     }
 
     void finish(MD_BLOCKTYPE type) {
         if (type == MD_BLOCK_QUOTE)
             findQuotedLines();
-        if (block_.lines.first == 0)
-            return;
-        MarkdownBlock block = std::exchange(block_, {});
-        done_ = block.lines.last;
+        if (block_.lines.first != 0)
+            addBlock(std::exchange(block_, {}), type);
+        for (MarkdownBlock& picture : std::exchange(pictures_, {})) {
+            done_ = std::max(done_, picture.lines.last);
+            blocks_.push_back(std::move(picture));
+        }
+    }
+
+    void addBlock(MarkdownBlock block, MD_BLOCKTYPE type) {
         if (type != MD_BLOCK_H)
             block.level = static_cast<unsigned>(lists_.size());
         if (!isVerbatim_)
             std::exchange(words_, {}).finish(block);
         if (type == MD_BLOCK_CODE)
-            block.kind = isFenced_ && isUnclosed(block.lines) ? Kind::unclosed : Kind::code;
-        if (type == MD_BLOCK_HTML && unindented(block.text).starts_with("<!--"))
-            return addAfterComment(block);
+            describeCode(block);
+        if (type == MD_BLOCK_TABLE)
+            findTableLines(block);
+        done_ = block.lines.last;
+        // Pandoc writes HTML as code of the kind {=html}.
+        const bool isHtml = type == MD_BLOCK_HTML || (block.kind == Kind::code && block.fenced.first != 0 &&
+                                                      line(block.fenced.first).ends_with("{=html}"));
+        if (isHtml && unindented(block.text).starts_with("<!--"))
+            return addComment(block);
         // A step or scenario without an empty line around it, or indented too far, is swallowed by these blocks.
         const bool canSwallow = type == MD_BLOCK_QUOTE || type == MD_BLOCK_TABLE || type == MD_BLOCK_HTML ||
+                                (type == MD_BLOCK_P && lists_.empty() && block.text.starts_with("- ")) ||
                                 (type == MD_BLOCK_H && !line(block.lines.first).starts_with('#')) ||
                                 (type == MD_BLOCK_CODE && !isFenced_ && !block.text.starts_with('#'));
         LineRange swallowed{canSwallow && !isSecondReading_ ? firstLessonLine(block.lines) : 0, block.lines.last};
         if (swallowed.first != 0 && type == MD_BLOCK_H)
             swallowed.first = block.lines.first;
+        if (type == MD_BLOCK_TABLE)
+            block.text = paragraphOf(*table_);
         if (swallowed.first != 0)
-            block.lines.last = swallowed.first - 1;
-        const bool isShown = type != MD_BLOCK_TABLE && type != MD_BLOCK_HTML && !block.text.empty();
-        if (block.lines.first <= block.lines.last && (isShown || type == MD_BLOCK_QUOTE))
+            endBefore(swallowed.first, block);
+        const bool isShown = !isHtml && !block.text.empty();
+        const bool hasLines = block.lines.first <= block.lines.last;
+        if (hasLines && (isShown || type == MD_BLOCK_QUOTE))
             blocks_.push_back(std::move(block));
+        else if (hasLines && !isHtml && line(block.lines.first).find("<!--") != std::string_view::npos)
+            blocks_.push_back({Kind::comment, {}, block.lines});
         if (swallowed.first != 0)
             BlockCollector(lines_, swallowed, true, blocks_).collect();
+    }
+
+    /// The text of code and of a table has a line for each line of the file.
+    static void endBefore(std::size_t number, MarkdownBlock& block) {
+        block.lines.last = number - 1;
+        std::string_view rest = block.text;
+        for (std::size_t kept = block.lines.first; kept < number; ++kept)
+            takeUntil(rest, '\n');
+        block.text.resize(block.text.size() - rest.size());
+    }
+
+    void describeCode(MarkdownBlock& code) const {
+        code.kind = Kind::code;
+        if (!isFenced_)
+            return;
+        code.fenced = {code.lines.first - 1, code.lines.last + 1};
+        while (code.fenced.first > range_.first && line(code.fenced.first).empty())
+            --code.fenced.first;
+        while (code.fenced.last <= range_.last && line(code.fenced.last).empty())
+            ++code.fenced.last;
+        const std::string_view end = code.fenced.last <= range_.last ? line(code.fenced.last) : "";
+        const bool hasEnd = end.starts_with("```") || end.starts_with("~~~");
+        if (!hasEnd)
+            code.fenced.last = code.lines.last;
+        // Without its closing fence, code goes on to the end of the file, or over the opening fence of the next code.
+        bool isUnclosed = !hasEnd;
+        for (std::size_t number = code.lines.first; hasEnd && number <= code.lines.last; ++number)
+            isUnclosed = isUnclosed || line(number).starts_with(end);
+        if (isUnclosed)
+            code.kind = Kind::unclosed;
+    }
+
+    /// Its rule has no text, and its rows need not have any.
+    void findTableLines(MarkdownBlock& table) const {
+        const auto isRow = [this](std::size_t number) { return line(number).find('|') != std::string_view::npos; };
+        table.kind = Kind::table;
+        while (table.lines.first > done_ + 1 && isRow(table.lines.first - 1))
+            --table.lines.first;
+        table.lines.last = std::clamp(table.lines.first + table_->rows.size(), table.lines.last, range_.last);
     }
 
     /// A quotation can begin and end with lines that have no text, or have none at all.
@@ -218,41 +308,27 @@ private:
     /// 0 if there is none.
     [[nodiscard]] std::size_t firstLessonLine(LineRange range) const {
         for (std::size_t number = range.first; number <= range.last; ++number) {
-            if (looksLikeLessonLine(line(number)))
+            if (looksLikeLessonLine(line(number)) || looksLikeAnswer(lines_[number - 1]))
                 return number;
         }
         return 0;
     }
 
-    /// Without its closing fence, code goes on to the end of the file, or over the opening fence of the next code.
-    [[nodiscard]] bool isUnclosed(LineRange code) const {
-        if (firstLessonLine(code) == 0)
-            return false;
-        std::size_t end = code.last + 1;
-        while (end <= range_.last && line(end).empty())
-            ++end;
-        if (end > range_.last)
-            return true;
-        for (std::size_t number = code.first; number <= code.last; ++number) {
-            if (line(number).starts_with(line(end)))
-                return true;
-        }
-        return false;
-    }
-
-    /// For CommonMark, the rest of a comment's last line is HTML too.
-    void addAfterComment(const MarkdownBlock& comment) {
-        const std::size_t end = comment.text.rfind("-->");
-        if (end == std::string::npos) {
-            if (firstLessonLine(comment.lines) != 0)
-                blocks_.push_back({Kind::unclosed, {}, comment.lines});
-            return;
-        }
+    /// For CommonMark, the rest of a comment's last line is HTML too. Pandoc's HTML can have more lines.
+    void addComment(const MarkdownBlock& comment) {
+        std::size_t last = comment.lines.last;
+        while (last >= comment.lines.first && line(last).find("-->") == std::string_view::npos)
+            --last;
+        if (last < comment.lines.first)
+            return blocks_.push_back({Kind::unclosed, {}, comment.allLines()});
+        blocks_.push_back(
+            {Kind::comment, {}, comment.fenced.first == 0 ? LineRange{comment.lines.first, last} : comment.fenced});
         const std::size_t before = blocks_.size();
-        const std::string_view rest = std::string_view(comment.text).substr(end + 3);
-        BlockCollector({rest}, {1, 1}, true, blocks_).collect();
+        BlockCollector({line(last).substr(line(last).rfind("-->") + 3)}, {1, 1}, true, blocks_).collect();
         for (std::size_t i = before; i < blocks_.size(); ++i)
-            blocks_[i].lines = {comment.lines.last, comment.lines.last};
+            std::tie(blocks_[i].lines, blocks_[i].fenced) = std::pair(LineRange{last, last}, LineRange());
+        if (last < comment.lines.last)
+            BlockCollector(lines_, {last + 1, comment.lines.last}, true, blocks_).collect();
     }
 
     const SourceLines& lines_;
@@ -267,7 +343,12 @@ private:
     MarkdownBlock block_;
     InlineText words_;
     std::vector<Kind> lists_;
-    /// The depth within a quotation or table, whose blocks are of no interest.
+    /// The table that is being read.
+    std::optional<SlideBlock> table_;
+    /// Those of the block that is being read, and where in `text_` the next one is looked for.
+    std::vector<MarkdownBlock> pictures_;
+    std::size_t afterPicture_ = 0;
+    /// The depth within a quotation, whose blocks are of no interest.
     int skipped_ = 0;
     bool isVerbatim_ = false;
     bool isFenced_ = false;

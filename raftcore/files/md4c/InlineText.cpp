@@ -22,6 +22,8 @@ static std::string characterOf(std::string_view entity) {
                                    {"&lt;", "<"},
                                    {"&gt;", ">"},
                                    {"&quot;", "\""},
+                                   {"&#x27;", "'"},
+                                   {"&#39;", "'"},
                                    {"&amp;", "&"},
                                    {"\n", " "}})
         replaceAll(html, from, to);
@@ -84,7 +86,10 @@ void InlineText::addHtml(std::string_view html) {
         hasGap_ = true;
     } else if (html == "<br>" || html == "<br/>" || html == "<br />") {
         plain_ += ' ';
-    } else {
+    } else if (html == "<sub>" || html == "<sup>") {
+        // Pictures have one size of letters in a line, so this becomes C_old or 2^n.
+        plain_ += html == "<sub>" ? '_' : '^';
+    } else if (html != "</sub>" && html != "</sup>") {
         plain_ += html;
     }
 }

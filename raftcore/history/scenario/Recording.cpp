@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/history/scenario/Recording.h"
 
+#include "raftcore/history/scenario/ScenarioRun.h"
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/simulation/actions/SettingActions.h"
 
@@ -89,10 +90,28 @@ EventIndex eventsOf(const Scenario& recording) {
     }
     for (const ScenarioBookmark& bookmark : recording.bookmarks)
         reach(bookmark.branch, bookmark.event);
+    for (const auto& [branch, end] : recording.ends)
+        reach(branch, end);
     EventIndex events = 0;
     for (const ScenarioBranch& branch : recording.branches)
         events += ends[branch.name] - (branch.from ? branch.from->event : 0);
     return events;
+}
+
+Scenario withEnds(Scenario recording, const Timeline& timeline) {
+    recording.ends.clear();
+    const std::vector<BranchInfo> branches = timeline.tree().branches();
+    for (std::size_t i = 0; i < branches.size(); ++i) {
+        const EventIndex known = timeline.history(branches[i].id).known();
+        if (known > endOf(recording.branches[i].steps, branches[i].fork))
+            recording.ends[branches[i].name] = known;
+    }
+    // A file that cannot be opened would be worse than one that ends early.
+    if (eventsOf(recording) > maximumEvents(recording.cluster))
+        recording.ends.clear();
+    if (!recording.ends.empty())
+        recording.minorVersion = std::max(recording.minorVersion, kEndsSince);
+    return recording;
 }
 
 /// What chatty live servers print would soon fill a file, so only the latest is kept. No hash covers it.

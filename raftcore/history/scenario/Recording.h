@@ -12,11 +12,15 @@ namespace raft {
 /// `title` and the other texts are left empty.
 Scenario recordingOf(const Timeline& timeline);
 
+/// A recording of this timeline ends with its last action or bookmark. This lets each of its branches go on as far as
+/// it was played.
+Scenario withEnds(Scenario recording, const Timeline& timeline);
+
 /// The current branch as a recording with one branch: all actions that led to its end, including inherited ones, and
 /// the bookmarks on the way. The texts are left empty.
 Scenario presentBranchOf(const Timeline& timeline);
 
-/// How many events running a recording computes: each branch up to its last action, bookmark, or fork.
+/// How many events running a recording computes: each branch up to its last action, bookmark, fork or end.
 EventIndex eventsOf(const Scenario& recording);
 
 } // namespace raft

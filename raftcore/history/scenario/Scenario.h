@@ -116,8 +116,10 @@ inline constexpr std::uint32_t kHashesSince = 1;
 inline constexpr std::uint32_t kJudgedSince = 3;
 /// The minor version from which live runs have snapshots, surroundings and their own fields of messages.
 inline constexpr std::uint32_t kLiveSnapshotsSince = 4;
+/// The minor version from which a file can say where its branches end.
+inline constexpr std::uint32_t kEndsSince = 5;
 /// The latest minor version of the format. Only files of a later version may have unknown fields.
-inline constexpr std::uint32_t kPresentMinor = 4;
+inline constexpr std::uint32_t kPresentMinor = 5;
 
 /// The minor version in which a run with this start is written. It is the earlier one where that will do, so that a run
 /// from an older file with an impossible start can be saved and opened again.
@@ -162,6 +164,8 @@ struct Scenario {
     std::vector<UnknownField> unknownFields = {};
     /// The program that ran as the servers of a live run. Reading a file never starts it.
     ProgramSource program = {};
+    /// How many events each branch has, by its name, if it goes on after its last step and bookmark.
+    std::map<std::string, EventIndex> ends = {};
     bool operator==(const Scenario&) const = default;
 
     /// True for a recording that the program has saved.

@@ -59,6 +59,15 @@ private:
         places_[branch.name] = running.places();
         if (mayGoOn(result_, whenRefuted_) && scenario_.isRecorded() && !isDifferenceReported_)
             compareOutcome(branch);
+        if (const auto end = scenario_.ends.find(branch.name);
+            end != scenario_.ends.end() && mayGoOn(result_, whenRefuted_))
+            goOnTo(places_[branch.name].of(end->second), "/ends/" + pointerPart(branch.name));
+    }
+
+    /// It is no error if the branch is longer than that, or comes to rest earlier: its actions can be edited by hand.
+    void goOnTo(EventIndex end, const std::string& where) {
+        if (end > timeline_.present().eventCount() && !computing_.seek(end) && !computing_.reason().empty())
+            fail(RunStatus::notReached, where, computing_.reason());
     }
 
     /// The places of the moments that a branch shares with its parent.

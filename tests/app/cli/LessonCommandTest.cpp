@@ -100,14 +100,14 @@ TEST_F(LessonCommand, NamesTheLineOfEachMistake) {
         const char* after;
         const char* error;
     } rows[]{
-        {"**Q1 number.**", "**Q1 colour.**", "line 8: there is no question of the kind “colour”; allowed: "},
-        {"`S2.term`", "`S2.temr`", "line 8: a server has no “temr”; allowed: "},
-        {"`S2.term`", "`S9.term`", "line 8: there is no server S9; allowed: S1, S2, S3"},
-        {"[S2]", "[S2.disk]", "line 7: “S2.disk” points at nothing; allowed: "},
+        {"**Q1 number.**", "**Q1 colour.**", "line 10: there is no question of the kind “colour”; allowed: "},
+        {"`S2.term`", "`S2.temr`", "line 10: a server has no “temr”; allowed: "},
+        {"`S2.term`", "`S9.term`", "line 10: there is no server S9; allowed: S1, S2, S3"},
+        {"[S2]", "[S2.disk]", "line 9: “S2.disk” points at nothing; allowed: "},
         {"**`two-terms-two-leaders`**", "**`two-leaders`**",
-         "line 4, two-leaders: there is no such scenario; allowed: "},
-        {"     - 1: ", "     - 2: ", "line 10: 2 is the right answer, but marked as wrong"},
-        {"leaders==1", "leaders==2", "line 11: several answers of Q2 are right: "},
+         "line 6, two-leaders: there is no such scenario; allowed: "},
+        {"     - 1: ", "     - 2: ", "line 12: 2 is the right answer, but marked as wrong"},
+        {"leaders==1", "leaders==2", "line 13: several answers of Q2 are right: "},
     };
     for (const auto& [before, after, error] : rows) {
         const ProcessResult ran = run({"check", write(before, after)});

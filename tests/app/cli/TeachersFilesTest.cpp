@@ -97,7 +97,7 @@ TEST_F(TeachersFiles, MeanTheSameAfterPandoc) {
 
 TEST_F(TeachersFiles, OnlyALogIsTakenForALogAndThatIsSaid) {
     const QByteArray prose = "# A\n" + QByteArray("S2 becomes candidate in term 1.\n").repeated(5000);
-    use(prose + "\nScenario `split-vote` (seed 7)\n");
+    use(prose + "\nScenario `split-vote` (7)\n");
     EXPECT_TRUE(run({"check", file}).errors.contains("line 5003: the scenario cannot be read"));
     use("S1 becomes candidate in term 1\nS1 becomes leader in term 1\nS2 becomes follower in term 1\n");
     EXPECT_TRUE(run({"check", file}).errors.contains("read as the log of another Raft"));

@@ -283,8 +283,8 @@ TEST_F(Lectures, AWhatIfBecomesAnExampleWithItsCaptionsAndNotes) {
 TEST_F(Lectures, NoTabIsClippedInAnyExampleOrLayout) {
     window().resize(1366, 700);
     window().files().open(QString(tests::dataFolder()) + "/lectures/by-hand.md");
-    ASSERT_EQ(lecture().count(), 6);
-    for (int turn = 0; turn < 12; ++turn) {
+    ASSERT_EQ(lecture().count(), 7);
+    for (int turn = 0; turn < 14; ++turn) {
         if (turn % 2 == 0)
             talk().show(turn / 2);
         else

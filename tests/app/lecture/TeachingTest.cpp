@@ -2,11 +2,15 @@
 #include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
 #include "raftcore/simulation/actions/ServerActions.h"
+#include "raftcore/values/Letters.h"
 #include "tests/Places.h"
+#include "tests/support/window/Screens.h"
 #include "tests/support/window/WindowFixture.h"
+#include "widgets/actions/CaptionDialog.h"
 #include "widgets/explore/MomentQuestions.h"
 #include "widgets/export/Export.h"
 #include "widgets/export/ExportSettings.h"
+#include "widgets/export/dialog/ExportDialog.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/Languages.h"
 #include "widgets/views/time/TimelineView.h"
@@ -85,11 +89,180 @@ protected:
         ASSERT_GT(lecture().count(), 0);
     }
 
+    static std::string typed(const char* name) {
+        return raft::loadFile(std::string(tests::dataFolder()) + "/lectures/typed/" + name).value();
+    }
+    void openText(const std::string& text) {
+        ASSERT_TRUE(raft::saveFile(path.toStdString(), text));
+        window().files().open(path);
+    }
+
     QTemporaryDir folder;
     QString path = folder.filePath("week 3.md");
 };
 
+// ---- Its file.
+
+TEST_F(Teaching, ARunThatWasCorrectedByHandIsMarked) {
+    std::string text = typed("board-corrected.md");
+    raft::replaceAll(text, "`leader`", "`S9.term`");
+    openText(text);
+    talk().show(1);
+    EXPECT_TRUE(find<QListWidget>("examples")->item(1)->text().contains(u'⚠'));
+    EXPECT_TRUE(steps().starts_with("⚠ Question: Who"));
+    present();
+    EXPECT_EQ(projected("questionBoard"), "All three have just rebooted.") << "the class gets no wrong answer";
+    QTest::keyClick(&projector(), Qt::Key_Escape);
+    activate();
+
+    press("removeStep");
+    press("keepChangedRun");
+    saveAndReopen();
+    EXPECT_FALSE(lecture().at(1).hasProblem());
+    EXPECT_EQ(lecture().at(1).run.cluster.servers[0].log.back().term, 7U);
+}
+
+TEST_F(Teaching, NoticesStayUntilTheyAreSettled) {
+    openText(typed("old-private-section.md") + "\n<div>x</div>\n");
+    QCoreApplication::processEvents();
+    EXPECT_TRUE(find<QLabel>("noticeText")->text().contains("line 14: this is not shown"));
+    press("nextNotice");
+    EXPECT_TRUE(find<QLabel>("noticeText")->text().contains("line 10: version 1.0.0"));
+
+    press("confirmNotice");
+    saveAndReopen();
+    QCoreApplication::processEvents();
+    EXPECT_TRUE(find<QLabel>("noticeText")->isVisible());
+    EXPECT_FALSE(find<QPushButton>("nextNotice")->isVisible());
+
+    openText(typed("old-quotation.md"));
+    EXPECT_TRUE(find<QLabel>("noticeText")->text().contains("line 4")) << "a lesson has them too";
+}
+
+TEST_F(Teaching, SavingMergesWhatAnEditorHasAdded) {
+    openText(typed("one-run.md"));
+    talk().show(1);
+    typeInto("stepCaption", "Saved once.");
+    key(Qt::Key_S, Qt::ControlModifier);
+    typeInto("stepCaption", "Two ask.");
+    std::string text = raft::loadFile(path.toStdString()).value();
+    ASSERT_TRUE(raft::saveFile(path.toStdString(), text.insert(text.find("## Plan"), "## Welcome\n\nHello.\n\n")));
+
+    key(Qt::Key_S, Qt::ControlModifier);
+
+    text = raft::loadFile(path.toStdString()).value();
+    EXPECT_TRUE(text.find("Hello.") != std::string::npos && text.find("Two ask.") != std::string::npos) << text;
+    EXPECT_EQ(talk().shown()->title, "A split vote");
+    EXPECT_FALSE(lecture().isChanged());
+}
+
+TEST_F(Teaching, SaveAsAsksAboutTheNameWithItsEnding) {
+    openText(typed("one-run.md"));
+    const std::string other = folder.filePath("other.md").toStdString();
+    ASSERT_TRUE(raft::saveFile(other, "mine"));
+    for (const char* answer : {"Cancel", "Replace"}) {
+        EXPECT_EQ(raft::loadFile(other), "mine");
+        key(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
+        fillIn(folder.filePath("other"));
+        pressButton(find<QMessageBox>("replaceQuestion"), answer);
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        activate();
+    }
+    EXPECT_EQ(raft::loadFile(other), typed("one-run.md"));
+}
+
+TEST_F(Teaching, WhatIsTypedInAPresentationIsAChange) {
+    window().lecturing().open({{"shipped", "lecture-15"}});
+    talk().show(1);
+    present();
+    QTest::keyClick(&projector(), Qt::Key_1);
+    QTest::keyClick(&projector(), Qt::Key_S);
+    ASSERT_TRUE(talk().isWhatIf());
+    EXPECT_FALSE(lecture().isWorthSaving());
+    talk().goTo(1);
+
+    typeInto("exampleNotes", "Slower");
+    EXPECT_TRUE(lecture().isWorthSaving());
+}
+
 // ---- Giving it.
+
+TEST_F(Teaching, TheKeysAreThoseOfPowerPoint) {
+    window().workspace().view.setReducedMotion(true);
+    addFigure8();
+    talk().goTo(0);
+    present();
+    std::string places;
+    for (const Qt::Key each :
+         {Qt::Key_Right, Qt::Key_Down, Qt::Key_PageDown, Qt::Key_Left, Qt::Key_Up, Qt::Key_PageUp}) {
+        QTest::keyClick(&projector().stage(), each);
+        places += talk().screen() ? std::to_string(talk().at()) : "?";
+    }
+    EXPECT_EQ(places, "123210");
+    QTest::keyClick(&projector().stage(), Qt::Key_Right, Qt::ShiftModifier);
+    EXPECT_EQ(session().events(), 1U);
+
+    QTest::keyClick(&projector().stage(), Qt::Key_1);
+    for (const Qt::Key each : {Qt::Key_B, Qt::Key_Period}) {
+        QTest::keyClick(&projector().stage(), each);
+        EXPECT_TRUE(projector().isBlack());
+        QTest::keyClick(&projector().stage(), Qt::Key_Right);
+        EXPECT_FALSE(projector().isBlack());
+    }
+    EXPECT_EQ(session().events(), 1U) << "the key that ends the black screen does no more";
+
+    projector().close();
+    activate();
+    key(Qt::Key_Right);
+    EXPECT_EQ(session().events(), 2U);
+    key(Qt::Key_B);
+    EXPECT_NE(window().findChild<CaptionDialog*>(), nullptr);
+}
+
+TEST_F(Teaching, NoEditingDialogOpensBeforeTheClass) {
+    window().lecturing().open({{"shipped", "lecture-15"}});
+    talk().show(1);
+    present();
+    projector().showOn(window().screen());
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&projector(), tests::kPatience));
+    QCoreApplication::processEvents();
+    for (const Qt::Key each : {Qt::Key_S, Qt::Key_E, Qt::Key_O}) {
+        QTest::keyClick(&projector(), each, Qt::ControlModifier);
+        QTest::keyClick(&projector(), each, Qt::ControlModifier | Qt::ShiftModifier);
+    }
+    EXPECT_TRUE(std::ranges::none_of(window().findChildren<QDialog*>(), &QWidget::isVisible));
+    EXPECT_TRUE(projected("questionBoard").contains("has to wait")) << "the presenter reads why";
+}
+
+TEST_F(Teaching, NotesLeaveAScreenThatTheClassGetsToSee) {
+    tests::Screens screens;
+    if (!screens.canChange())
+        GTEST_SKIP() << "Qt's private headers are missing";
+    openText(typed("two-notes.md"));
+    present();
+    const auto showsNotes = [](const QWidget& window) {
+        const auto cards = window.findChildren<NotesCard*>();
+        return std::ranges::any_of(cards,
+                                   [](const NotesCard* each) { return each->isVisible() && !each->notes().isEmpty(); });
+    };
+    ASSERT_TRUE(showsNotes(window()));
+    window().files().askExportOfLecture();
+    const QDialog* dialog = window().findChild<ExportDialog*>();
+
+    for (const auto change : {&tests::Screens::unplugSecond, &tests::Screens::mirror}) {
+        (screens.*change)();
+        ASSERT_TRUE(tests::eventually([&] { return !dialog->isVisible(); }));
+        EXPECT_TRUE(projector().isVisible() && projector().coversControls());
+        EXPECT_FALSE(showsNotes(projector()) || showsNotes(window()) || find<QWidget>("exampleNotes")->isVisible());
+        find<QAction>("showNotes")->trigger();
+        EXPECT_TRUE(showsNotes(projector()));
+
+        screens.restore();
+        ASSERT_TRUE(tests::eventually([&] { return dialog->isVisible(); }));
+        EXPECT_FALSE(projector().coversControls() || showsNotes(projector()));
+        EXPECT_TRUE(showsNotes(window()));
+    }
+}
 
 TEST_F(Teaching, PageDownEndsTheDrawingOfAPartition) {
     addFigure8();
@@ -392,7 +565,7 @@ TEST_F(Teaching, AFileThatWasEditedElsewhereIsReadAgainUnlessThatLosesWork) {
     typeInto("exampleTitle", "Mine");
     editElsewhere("Second", "Third");
     EXPECT_EQ(talk().shown()->title, "Mine");
-    EXPECT_TRUE(window().sentence().news().contains("unsaved changes"));
+    EXPECT_TRUE(window().sentence().news().contains("Second: this was changed both"));
 }
 
 TEST_F(Teaching, ATypedCaptionIsUndoneAndRedoneAsAWhole) {
@@ -594,7 +767,7 @@ TEST_F(Teaching, ATextSlideHasATitlePointsAndAPicture) {
     fillIn(folder.filePath("my board.png"));
     saveAndReopen();
 
-    EXPECT_EQ(lecture().at(0).slide->picture, "my board.png");
+    EXPECT_EQ(lecture().at(0).slide->pictures, std::vector<std::string>{"my board.png"});
     auto* slide = find<QLabel>("textSlide");
     EXPECT_EQ(slide->text(), "Today\n# Elections\n2. Logs *and* <terms>");
     EXPECT_EQ(slide->grab().toImage().pixelColor(slide->width() * 3 / 4, slide->height() / 2), Qt::red);
@@ -602,9 +775,9 @@ TEST_F(Teaching, ATextSlideHasATitlePointsAndAPicture) {
     ASSERT_TRUE(exportTo(lecture().lecture(), {}, folder.filePath("a.html"), always));
     EXPECT_NE(raft::loadFile(folder.filePath("a.html").toStdString())->find("<h2>Today</h2>"), std::string::npos);
     QFile::remove(folder.filePath("my board.png"));
-    const auto missing = exportTo(lecture().lecture(), {.handout = Handout::slides}, folder.filePath("a.pdf"), always);
-    ASSERT_FALSE(missing);
-    EXPECT_NE(missing.error().message().find("my board.png"), std::string::npos);
+    EXPECT_TRUE(exportTo(lecture().lecture(), {.handout = Handout::slides}, folder.filePath("a.pdf"), always));
+    talk().show(0);
+    EXPECT_TRUE(find<QLabel>("stepHint")->text().contains("cannot be read"));
 }
 
 } // namespace raftarium

@@ -249,9 +249,9 @@ TEST_F(PresentationTest, ADialogOpensOnThePresentersScreen) {
 TEST_F(PresentationTest, WithOneScreenADialogIsNotHiddenBehindThePresentation) {
     presentHere();
 
-    key(Qt::Key_B);
+    key(Qt::Key_F1);
 
-    auto* dialog = find<QDialog>("captionDialog");
+    auto* dialog = window().findChild<QDialog*>();
     ASSERT_NE(dialog, nullptr);
     EXPECT_EQ(dialog->windowHandle()->transientParent(), shown().windowHandle());
 }

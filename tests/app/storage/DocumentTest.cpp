@@ -9,6 +9,8 @@
 #include "widgets/text/Catalogue.h"
 
 #include "app/cli/WindowCommand.h"
+#include "raftcore/files/ScenarioFile.h"
+#include "widgets/export/ExportSource.h"
 
 #include <QTemporaryDir>
 
@@ -90,6 +92,24 @@ TEST_F(DocumentTest, ASavedRunIsRestoredWhenItIsOpened) {
     EXPECT_EQ(cluster().hash(), hash);
     EXPECT_EQ(session().caption(), "the leader stops");
     EXPECT_FALSE(window().document().isChanged());
+}
+
+TEST_F(DocumentTest, ASavedRunKeepsItsEndAfterARewind) {
+    act();
+    const raft::EventIndex stopped = session().events();
+    pass(2'000'000);
+    const raft::EventIndex end = session().timeline().history().known();
+    ASSERT_NE(cluster().leader(), 0U);
+    session().seek(stopped - 3);
+    ASSERT_EQ(window().document().save(path("rewound.raft")), QString());
+
+    window().files().open(path("rewound.raft"));
+
+    EXPECT_EQ(session().events(), stopped - 3);
+    EXPECT_EQ(session().timeline().history().known(), end);
+    const raft::Scenario saved = raft::readScenario(contentOf("rewound.raft").toStdString()).value();
+    const ExportSettings settings;
+    EXPECT_EQ(ExportSource::make(saved, settings, [](double) { return true; }).value()->to(), end);
 }
 
 TEST_F(DocumentTest, ABadFileChangesNothingAndIsExplained) {

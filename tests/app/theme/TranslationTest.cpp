@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/theme/Translations.h"
+#include "tests/Waiting.h"
+#include "widgets/jobs/BackgroundJob.h"
 #include "widgets/shipped/Shipped.h"
+#include "widgets/text/Catalogue.h"
 #include "widgets/text/Languages.h"
 
 #include <QCoreApplication>
+#include <QSemaphore>
 #include <QTranslator>
 
 #include <gtest/gtest.h>
@@ -11,6 +15,25 @@
 // The texts of shipped files. LanguageTest checks those in the sources.
 
 namespace raftarium {
+
+TEST(Translation, AJobKeepsTheLanguageInWhichItBegan) {
+    setLanguage(QStringLiteral("de"));
+    QSemaphore changed;
+    QString said;
+    BackgroundJob job;
+    job.start([&](const BackgroundJob::Control&) -> BackgroundJob::Report {
+        changed.acquire();
+        const QString words = translatedTemplate("this is not shown") + spokenLocale().toString(1.5) + spokenLanguage();
+        return [&said, words] { said = words; };
+    });
+
+    setLanguage(QStringLiteral("en"));
+    changed.release();
+
+    ASSERT_TRUE(tests::eventually([&] { return !job.isRunning(); }));
+    EXPECT_EQ(said, "das wird nicht gezeigt1,5de");
+    EXPECT_EQ(translatedTemplate("this is not shown"), "this is not shown");
+}
 
 /// Forwards requests to another translator, and records which texts of shipped files that one lacks.
 class RecordingTranslator : public QTranslator {

@@ -113,7 +113,7 @@ INSTANTIATE_TEST_SUITE_P(
         Wrong{"UnknownField",
               fileWith("\"cluser\": 1"),
               {"/cluser: unknown field; allowed: format, version, title, description, author, license, cluster, "
-               "program, actions, branches, bookmarks, view, outcome, waypoints"}},
+               "program, actions, branches, bookmarks, ends, view, outcome, waypoints"}},
         Wrong{"WordsThatAreNone",
               fileWith(R"("title": 7, "author": null)"),
               {"/title: found 7; allowed: a string", "/author: found null; allowed: a string"}}),

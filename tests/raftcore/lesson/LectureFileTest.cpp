@@ -33,23 +33,25 @@ std::string withChange(std::string text, const std::string& from, const std::str
 
 /// All that the window shows of a lecture.
 std::string shownOfLecture(const Lecture& lecture) {
-    std::string shown = lecture.title + "\n" + listOf(lecture.about);
+    std::string shown = lecture.title + "\n" + listOf(lecture.about.paragraphs);
     for (Example example : lecture.examples) {
         example.lesson.title = example.title;
         shown += writeLesson(example.lesson, example.notes) + listOf(example.whatIfs) + listOf(example.endings);
-        shown +=
-            example.slide ? listOf(example.slide->paragraphs) + example.slide->picture : writeScenario(example.run);
+        shown += example.slide ? listOf(example.slide->paragraphs) + listOf(example.slide->pictures)
+                               : writeScenario(example.run);
     }
     return shown;
 }
 
 TEST(LectureFiles, AHandwrittenOneIsReadWhole) {
-    const Lecture lecture = lectureIn(lectureText("by-hand.md"));
+    Lecture lecture = lectureIn(lectureText("by-hand.md"));
     EXPECT_EQ(lecture.title, "Week three");
-    EXPECT_EQ(lecture.about, std::vector<std::string>{"For the second half, see the paper."});
-    ASSERT_EQ(lecture.examples.size(), 6U);
+    EXPECT_EQ(wordsOf(lecture.about), "For the second half, see the paper.\nminutes · subject\n20 · elections");
+    ASSERT_EQ(lecture.examples.size(), 7U);
+    EXPECT_EQ(lecture.examples[1].slide, (TextSlide{{}, {"board.png"}})) << "it follows the first run";
+    lecture.examples.erase(lecture.examples.begin() + 1);
     EXPECT_EQ(lecture.notes, "PRIVATE below the title");
-    EXPECT_EQ(lecture.examples[1].slide, TextSlide{{"Ten minutes."}});
+    EXPECT_EQ(linesOf(*lecture.examples[1].slide), "Ten minutes.\n```\n# not a heading\nrf.votedFor = -1\n```");
     EXPECT_EQ(lecture.examples[2].notes, "PRIVATE after the steps");
     EXPECT_EQ(lecture.examples[2].lesson.parts[0].steps[1].notes, "PRIVATE below a step");
     EXPECT_FALSE(lecture.examples[4].hasSteps()) << "its sentence must not hide an ending";
@@ -62,8 +64,9 @@ TEST(LectureFiles, AChangeTouchesOnlyItsOwnBytes) {
     lecture.title = "Week four";
     lecture.examples[0].title = "An election";
     lecture.examples[0].run.view = R"({"layout":"rows"})";
-    lecture.examples[2].lesson.parts[0].steps[1].notes += "\nmore";
-    setLines(*lecture.examples[5].slide, "1. Read section 7.\n2. Hand in lab 3A.");
+    lecture.examples[1].title = "An election";
+    lecture.examples[3].lesson.parts[0].steps[1].notes += "\nmore";
+    setLines(*lecture.examples[6].slide, "1. Read section 7.\n2. Hand in lab 3A.");
     std::string wanted = withChange(withChange(text, "three\n=", "four\n="), "First election", "An election");
     wanted = withChange(withChange(wanted, "a step\n", "a step\n   > more\n"), "}]}\n",
                         "}], \"view\": {\"layout\":\"rows\"}}\n");
@@ -124,11 +127,20 @@ TEST(LectureFiles, CaptionsOfAnOlderVersionAreStillCaptions) {
 /// Changes a text slide, or a step of an example.
 void editWords(Example& example, Generator& random, const std::string& text) {
     if (example.slide && random.below(3) == 0) {
-        example.slide->picture = random.below(2) == 0 ? "" : "my <" + number(random.below(9)) + ">.png";
+        std::vector<std::string>& pictures = example.slide->pictures;
+        pictures.resize(random.below(pictures.size() + 1));
+        if (random.below(2) == 0)
+            pictures.push_back("my <" + number(random.below(9)) + ">.png");
     } else if (example.slide) {
         const std::string lines = linesOf(*example.slide);
-        const std::array edited{lines + "\n" + text, text + "\n" + lines, lines.substr(lines.find('\n') + 1), text,
-                                std::string()};
+        const std::array edited{lines + "\n" + text,
+                                text + "\n" + lines,
+                                lines.substr(lines.find('\n') + 1),
+                                text,
+                                std::string(),
+                                lines + "\n1. a\n  " + text + "\n    5. b\n1. c",
+                                "| a | " + text + " |\n|---|--:|\n| 1\\|2 | |\n" + lines,
+                                lines + "\n```\n\tif (a)\n\n## " + text + "\n```"};
         setLines(*example.slide, edited[random.below(edited.size())]);
     } else if (example.hasSteps()) {
         std::vector<LessonStep>& steps = example.lesson.parts.front().steps;
@@ -153,7 +165,8 @@ void editWords(Example& example, Generator& random, const std::string& text) {
 
 /// Changes the lecture at random, and returns the position in its file of the example that was touched, if any.
 std::optional<std::size_t> editAtRandom(Lecture& lecture, Generator& random) {
-    const std::vector<std::string> texts{"New", "2. *a* `b`", "选举 😀", "# <!-- x", "```"};
+    const std::vector<std::string> texts{"New",     "2. *a* `b`",        "选举 😀", "# <!-- x", "```", "Note: a",
+                                         "备注：b", "??? 1%% \\note{c}", "![[d]]"};
     const auto anyText = [&] { return texts[random.below(texts.size())]; };
     std::vector<Example>& all = lecture.examples;
     const auto anyExample = [&] { return all.begin() + static_cast<std::ptrdiff_t>(random.below(all.size())); };
@@ -207,7 +220,7 @@ std::vector<std::string> untouchedOf(const std::string& text, const std::set<std
             examples[part.all.first] = part.all;
     }
     for (const TextSection& section : file.sections)
-        examples[section.lines.heading.first] = section.lines.parts.front().all;
+        examples[section.lines.parts.front().all.first] = section.lines.parts.front().all;
     ranges.push_back(lines.text({file.heading.last + 2, examples.begin()->first - 1}));
     std::size_t origin = 0;
     for (const auto& [first, range] : examples) {
@@ -237,12 +250,65 @@ TEST(LectureFiles, SavingKeepsEveryByteThatWasNotChanged) {
 
         ASSERT_TRUE(saved) << saved.error().message();
         ASSERT_TRUE(saved->starts_with(mark) && isLecture(*saved));
-        ASSERT_EQ(shownOfLecture(lectureIn(*saved)), shownOfLecture(lecture));
-        // The last example that is left takes its run in, or the file would be a lesson.
-        const auto runs = std::ranges::count_if(lecture.examples, [](const Example& each) { return !each.slide; });
+        ASSERT_EQ(shownOfLecture(lectureIn(*saved)), shownOfLecture(lecture)) << inUtf8(*saved);
+        // The mark of a lecture can come to stand below the front matter.
+        std::string unmarked = inUtf8(*saved);
+        replaceAll(unmarked, EditedLines(text).withEndings(markText(LessonFileKind::lecture) + "\n\n"), "");
         for (const std::string& range : untouchedOf(text, touched))
-            ASSERT_TRUE(runs == 1 || inUtf8(*saved).find(range) != std::string::npos) << range;
+            ASSERT_NE(unmarked.find(range), std::string::npos) << range;
     }
+}
+
+TEST(LectureFiles, ANewFileIsMarkedAndAnAuthorsOwnOnlyIfNeeded) {
+    const std::string mark = markText(LessonFileKind::lecture);
+    const Example slide{.title = "Plan", .slide = TextSlide{{"- Votes"}}};
+    EXPECT_TRUE(writeLecture({"Week", {slide}}).value().starts_with(mark + "\n\n# Week\n"));
+
+    const std::string own = "# Week\n\n## Run\n\nScenario **`figure-8`** (seed 7)\n";
+    Lecture lecture = lectureIn(own);
+    EXPECT_EQ(writeLecture(lecture).value(), own);
+    lecture.examples.push_back(slide);
+    EXPECT_TRUE(readLessonFile(writeLecture(lecture).value())->notices.empty()) << "version 1.0.0 never saw that slide";
+
+    lecture = lectureIn(lectureText("typed/old-private-section.md"));
+    EXPECT_FALSE(readLessonFile(writeLecture(lecture).value())->notices.empty()) << "saving settles nothing";
+    lecture.isConfirmed = true;
+    EXPECT_TRUE(readLessonFile(writeLecture(lecture).value())->notices.empty());
+}
+
+TEST(LectureFiles, PicturesKeepTheirWordsWhenTheyMove) {
+    const Lecture lecture = lectureIn("# A\n\n![one](a.png) ![[b.png|30]]\n\n## B\n\n![three][c]\n\n"
+                                      "Scenario **`figure-8`** (seed 7)\n\n[c]: c.png\n");
+    const std::string moved = writeLecture(lecture, {{}, [](const std::string& path) { return "../" + path; }}).value();
+    EXPECT_EQ(picturesOf(lectureIn(moved)), (std::vector<std::string>{"../a.png", "../b.png", "../c.png"}));
+    EXPECT_NE(moved.find("![one](../a.png)"), std::string::npos);
+}
+
+std::string sections(std::initializer_list<const char*> all) {
+    std::string text = markText(LessonFileKind::lecture) + "\n\n# Week\n";
+    for (const std::string each : all)
+        text += "\n## " + each.substr(0, 1) + "\n\n" + each + "\n";
+    return text;
+}
+
+TEST(LectureFiles, ChangesToDifferentExamplesAreMerged) {
+    const auto merged = [](const std::string& ours, const std::string& theirs) {
+        std::string text = mergeLectures(sections({"a", "b", "c"}), ours, theirs).value();
+        return text.substr(0, text.find_last_not_of('\n') + 1) + "\n";
+    };
+    EXPECT_EQ(merged(sections({"a2", "b", "c"}), sections({"a", "b", "c3", "d"})), sections({"a2", "b", "c3", "d"}));
+    EXPECT_EQ(merged(sections({"c", "a", "b"}), sections({"a", "b2", "c"})), sections({"c", "a", "b2"}));
+    EXPECT_EQ(merged(sections({"a", "x", "b2", "c"}), sections({"c", "b"})), sections({"x", "c", "b2"}));
+    EXPECT_EQ(merged(sections({"a", "b", "c", "x"}), sections({"a", "b", "c", "y"})),
+              sections({"a", "b", "c", "x", "y"}));
+    EXPECT_EQ(merged(sections({"a2", "b", "c"}), sections({"a2", "c"})), sections({"a2", "c"}));
+}
+
+TEST(LectureFiles, ChangesToTheSameExampleAreNotMerged) {
+    const std::string base = sections({"a", "b", "c"});
+    EXPECT_EQ(mergeLectures(base, sections({"a", "b2", "c"}), sections({"a", "b3", "c"})).error().where, "b");
+    EXPECT_EQ(mergeLectures(base, sections({"a", "b2", "c"}), sections({"a", "c"})).error().where, "b");
+    EXPECT_FALSE(mergeLectures(base, sections({"b", "a", "c"}), sections({"a", "c", "b"})));
 }
 
 } // namespace

@@ -57,7 +57,7 @@ TEST(LessonFiles, AreReadWhole) {
     EXPECT_EQ(lesson.aim, "After this you can tell which of two leaders counts.");
     EXPECT_EQ(lesson.minutes, 8U);
     EXPECT_EQ(lesson.section, "§5.1");
-    EXPECT_EQ(lesson.notes, std::vector<std::string>{"Read slowly."});
+    EXPECT_EQ(lesson.opening.paragraphs, std::vector<std::string>{"Read slowly."});
     ASSERT_EQ(lesson.parts.size(), 1U);
     EXPECT_EQ(lesson.parts[0].scenario, "minority-leader");
     ASSERT_EQ(lesson.parts[0].steps.size(), 3U);
@@ -92,7 +92,7 @@ TEST(LessonFiles, MayBreakTheirLines) {
     ASSERT_TRUE(broken) << broken.error().front().message();
     EXPECT_EQ(writeLesson(broken->front()), writeLesson(whole->front()));
     EXPECT_EQ(broken->front().parts[0].steps[1].line, whole->front().parts[0].steps[1].line + 2);
-    EXPECT_EQ(readLessonFile(kLesson + "\nA remark.\n")->unshown, std::vector<std::size_t>{21});
+    EXPECT_EQ(readLessonFile(kLesson + "\nA remark.\n")->notices.at(0).asError().where, "line 21");
 }
 
 TEST(LessonFiles, MayWriteTheArrowAsTwoCharacters) {

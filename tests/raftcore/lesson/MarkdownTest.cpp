@@ -29,6 +29,7 @@ TEST(Markdown, MarkupWithinATextIsNeverShownRaw) {
           {R"(&sect;5 &amp; \[6\] \*7\*<br>8)", "§5 & [6] *7* 8"},
           {"2*f+1 or 3*f+1, a ** b, last_log_term, <key>", "2*f+1 or 3*f+1, a ** b, last_log_term, <key>"},
           {"**注意：**选举", "注意：选举"},
+          {"C<sub>old</sub> and 2<sup>n</sup> &#39;a&apos;", "C_old and 2^n 'a'"},
           {"In term\n   4. Then", "In term 4. Then"},
           {"One.\n\n   Two.", "One. Two."}}) {
         const auto lessons = readLessons(head + written);
@@ -80,6 +81,7 @@ TEST(Markdown, StepsAreFoundWhereAFormatterHasPutThem) {
                                          name + "\n\n\t" + kStepBegin + "Text.",
                                          name + "\n---\n" + kStepBegin + "Text.",
                                          "> note\n" + kOnePart,
+                                         "Scenario `first-election` (seed 7)\n\n" + kStepBegin + "Text.",
                                          "Scenario " + kOnePart.substr(8)};
     for (const std::string& part : parts) {
         EXPECT_EQ(meaningOfMarkdown("# A\n" + part), "# A\n\n" + kOnePart) << part;
@@ -88,8 +90,8 @@ TEST(Markdown, StepsAreFoundWhereAFormatterHasPutThem) {
 }
 
 TEST(Markdown, WhatCannotBeReadIsAnErrorWithItsLine) {
-    const std::string head = "# A\n" + kOnePart + "## B\n";
-    const std::vector<std::string> mistakes{"\nScenario `split-vote` (seed 7)",
+    const std::string head = "# A " + markText(LessonFileKind::lesson) + "\n" + kOnePart + "## B\n";
+    const std::vector<std::string> mistakes{"\nScenario `split-vote` (7)",
                                             "\nScenario split-vote (seed 7)",
                                             "\nscenario: **`split-vote`**",
                                             "\n**`split-vote`** (seed 7)",
@@ -104,11 +106,15 @@ TEST(Markdown, WhatCannotBeReadIsAnErrorWithItsLine) {
     for (const std::string& wrong : mistakes) {
         EXPECT_TRUE(isLessonText("## B\n" + wrong)) << wrong;
         EXPECT_EQ(meaningOfMarkdown(head + wrong).substr(0, 8), "line 7: ") << wrong;
+        // Version 1.0.0 passed over some of them, so a file without a mark gets a warning instead.
+        const auto old = readLessonFile("# A\n" + kOnePart + "## B\n" + wrong);
+        EXPECT_EQ(old ? old->notices.at(0).asError().where : old.error().at(0).where, "line 7") << wrong;
     }
 }
 
 TEST(Markdown, ASentenceOrALogMayNameAScenario) {
-    EXPECT_EQ(readLessons("# A\nScenario `x` shows a vote.\n\n" + kOnePart).value().front().notes.size(), 1U);
+    EXPECT_EQ(readLessons("# A\nScenario `x` shows a vote.\n\n" + kOnePart).value().front().opening.paragraphs.size(),
+              1U);
     EXPECT_FALSE(isLessonText("Scenario election (seed 7)\nS1 becomes `leader` in term 1\n"));
 }
 

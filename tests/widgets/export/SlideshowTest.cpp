@@ -23,7 +23,7 @@ protected:
     }
 
     static QImage afresh(const IllustratedSheet& picture) {
-        return SheetSurface(kSize).draw(picture.sheet, picture.illustration);
+        return SheetSurface(kSize).draw(picture.sheet, picture.illustrations);
     }
 
     /// The greatest difference in one colour of one pixel.
@@ -49,7 +49,7 @@ protected:
         SheetSurface surface(kSize);
         for (std::size_t i = 0; i < film.size(); ++i) {
             const IllustratedSheet frame = film[i].picture();
-            EXPECT_LE(distance(surface.draw(frame.sheet, frame.illustration), afresh(expected[i])), kRounding)
+            EXPECT_LE(distance(surface.draw(frame.sheet, frame.illustrations), afresh(expected[i])), kRounding)
                 << i << " of " << film.size();
         }
     }

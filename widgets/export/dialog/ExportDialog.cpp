@@ -341,10 +341,10 @@ void ExportDialog::repeat(const QVariantMap& before, bool isSameRun) {
 
 void ExportDialog::choosePath() {
     const QString ending = choices_->ending();
-    auto* dialog = makeSaveDialog(this, tr("Export to"), path(), tr("%1 files (*.%1)").arg(ending), ending);
+    auto* dialog = makeSaveDialog(this, tr("Export to"), path(), tr("%1 files (*.%1)").arg(ending), ending,
+                                  [this](const QString& path) { path_->setText(path); });
     // The overwrite prompt comes later, when the export begins.
     dialog->setOption(QFileDialog::DontConfirmOverwrite);
-    connect(dialog, &QFileDialog::fileSelected, path_, &QLineEdit::setText);
     dialog->open();
 }
 

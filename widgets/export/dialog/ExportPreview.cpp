@@ -143,7 +143,7 @@ void ExportPreview::paintEvent(QPaintEvent* /*event*/) {
         painter.scale(size.width() / drawn.width(), size.height() / drawn.height());
         painter.setRenderHint(QPainter::SmoothPixmapTransform);
         if (charts_.isNull())
-            paintSheet(painter, sheet(), TextForm::letters, shown_.illustration);
+            paintSheet(painter, sheet(), TextForm::letters, shown_.illustrations);
         else
             painter.drawImage(0, 0, charts_);
         painter.restore();

@@ -90,9 +90,10 @@ private:
     std::unique_ptr<raft::FolderLock> hold_;
 };
 
-StagedFiles::StagedFiles(const QString& target, const QString& kept)
-    : target_(target)
-    , kept_(QFileInfo(kept).canonicalFilePath()) {}
+StagedFiles::StagedFiles(const QString& target, const QStringList& kept) : target_(target) {
+    for (const QString& file : kept)
+        kept_ += QFileInfo(file).canonicalFilePath();
+}
 
 StagedFiles::~StagedFiles() = default;
 
@@ -110,9 +111,11 @@ tl::unexpected<raft::Error> cannotWrite(const QString& path, const QString& reas
 
 /// Fails if the file at this path must not be overwritten.
 raft::Expected<void> StagedFiles::checkPlace(const QString& path) const {
-    if (!kept_.isEmpty() && QFileInfo(path).canonicalFilePath() == kept_)
+    const QString real = QFileInfo(path).canonicalFilePath();
+    if (const qsizetype position = kept_.indexOf(real); !real.isEmpty() && position >= 0)
         return raft::failure(path.toStdString(),
-                             QT_TRANSLATE_NOOP("text", "this is the file that holds the run itself"),
+                             position == 0 ? QT_TRANSLATE_NOOP("text", "this is the file that holds the run itself")
+                                           : QT_TRANSLATE_NOOP("text", "the lesson or lecture uses this file"),
                              QT_TRANSLATE_NOOP("text", "allowed: another name"));
     return raft::checkReplaceable(systemName(path));
 }

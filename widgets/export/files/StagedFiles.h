@@ -25,8 +25,8 @@ class WorkFolder;
 class StagedFiles {
 public:
     /// The files go into the folder of `target` or, if they are symbolic links, beside the files that these point to.
-    /// `kept` is a file that is never replaced.
-    StagedFiles(const QString& target, const QString& kept);
+    /// `kept` are files that are never replaced: the input, and then those that it uses.
+    StagedFiles(const QString& target, const QStringList& kept);
     ~StagedFiles();
 
     /// Fails if nothing can be written there, and says why.
@@ -51,7 +51,7 @@ private:
     WorkFolder& folderBeside(const QString& file);
 
     QString target_;
-    QString kept_;
+    QStringList kept_;
     /// Keyed by the folder that contains them.
     std::map<QString, std::unique_ptr<WorkFolder>> folders_;
     std::vector<Piece> pieces_;

@@ -25,6 +25,9 @@ struct Paragraph {
     Ink ink = Ink::plain;
     /// For a point of a list: its number, or 0 for a bullet.
     std::optional<int> point{};
+    /// The number of points that it stands below.
+    int depth = 0;
+    Qt::Alignment alignment = Qt::AlignLeft;
 };
 
 struct TextBox {
@@ -32,6 +35,16 @@ struct TextBox {
     double fontSize = 0;
     std::vector<Paragraph> paragraphs{};
     QMarginsF margins{};
+    /// Code has a ground, letters of one width, and no gaps between its lines.
+    bool isCode = false;
+};
+
+struct Table {
+    QRectF place{};
+    std::vector<double> columns{};
+    std::vector<double> rows{};
+    /// Row by row. Their places do not count.
+    std::vector<TextBox> cells{};
 };
 
 struct Picture {
@@ -48,8 +61,12 @@ struct Page {
     bool isTitle = false;
     TextBox title{};
     TextBox body{};
-    std::optional<Picture> picture{};
+    /// Only the first can have a clip.
+    std::vector<Picture> pictures{};
     QString notes{};
+    /// Code, and the text that follows code or a table.
+    std::vector<TextBox> moreText{};
+    std::vector<Table> tables{};
 };
 
 /// What all slides share.

@@ -40,47 +40,95 @@ QString runXml(const QString& text, const QString& format) {
 }
 
 /// Sizes and indents stand on the slide, so that its text still fits under another deck's master.
-QString paragraphXml(const Paragraph& paragraph, int firstNumber, double fontSize, const QString& language) {
-    const auto hundredths = [](double points) { return QString::number(100 * std::max(1, static_cast<int>(points))); };
+QString paragraphXml(const Paragraph& paragraph, int firstNumber, const TextBox& box, double gap,
+                     const QString& language) {
+    constexpr int kDeepestLevel = 8;
+    const auto hundredths = [](double points) { return QString::number(100 * static_cast<int>(points)); };
     QString bullet = QStringLiteral("<a:buNone/>");
     if (paragraph.point == 0)
-        bullet = QStringLiteral(R"(<a:buChar char="•"/>)");
+        bullet = QStringLiteral(R"(<a:buChar char="%1"/>)").arg(QChar(paragraph.depth % 2 == 0 ? u'•' : u'–'));
     else if (paragraph.point)
         bullet = QStringLiteral(R"(<a:buAutoNum type="arabicPeriod" startAt="%1"/>)").arg(firstNumber);
-    const double indent = paragraph.point ? scene::kPointIndent * fontSize : 0;
-    QString xml = QStringLiteral(R"(<a:p><a:pPr marL="%1" indent="%2"><a:spcBef><a:spcPts val="0"/></a:spcBef>)"
-                                 R"(<a:spcAft><a:spcPts val="%3"/></a:spcAft>%4</a:pPr>)")
-                      .arg(emu(indent), emu(-indent), hundredths(scene::kParagraphGap * fontSize), bullet);
-    QString color;
+    if (paragraph.point)
+        bullet.prepend(QLatin1String(R"(<a:buClr><a:schemeClr val="accent1"/></a:buClr>)"));
+    const double step = scene::kPointIndent * box.fontSize;
+    const double indent = paragraph.point ? step : 0;
+    QString more;
+    if (paragraph.depth > 0)
+        more = QStringLiteral(R"( lvl="%1")").arg(std::min(paragraph.depth, kDeepestLevel));
+    if (paragraph.alignment != Qt::AlignLeft)
+        more += QLatin1String(paragraph.alignment == Qt::AlignRight ? R"( algn="r")" : R"( algn="ctr")");
+    QString xml = QStringLiteral(R"(<a:p><a:pPr marL="%1" indent="%2"%3><a:spcBef><a:spcPts val="0"/></a:spcBef>)"
+                                 R"(<a:spcAft><a:spcPts val="%4"/></a:spcAft>%5</a:pPr>)")
+                      .arg(emu(indent + paragraph.depth * step), emu(-indent), more, hundredths(gap), bullet);
+    QString look;
     if (paragraph.ink != Ink::plain)
-        color = fillXml(paragraph.ink == Ink::quiet ? "tx2" : "accent1");
+        look = fillXml(paragraph.ink == Ink::quiet ? "tx2" : "accent1");
+    // Only placeholders get the theme's font by themselves.
+    look += QStringLiteral(R"(<a:latin typeface="%1"/>)").arg(QLatin1String(box.isCode ? "Courier New" : "+mn-lt"));
+    const QString size = hundredths(std::max(1.0, box.fontSize));
     for (const Run& run : paragraph.runs)
-        xml += runXml(run.text,
-                      QStringLiteral(R"(<a:rPr lang="%1" sz="%2"%3>%4</a:rPr>)")
-                          .arg(language, hundredths(fontSize), QLatin1String(run.isBold ? R"( b="1")" : ""), color));
+        xml += runXml(run.text, QStringLiteral(R"(<a:rPr lang="%1" sz="%2"%3>%4</a:rPr>)")
+                                    .arg(language, size, QLatin1String(run.isBold ? R"( b="1")" : ""), look));
+    // An empty cell would have the usual size, and stretch its row.
+    if (paragraph.runs.empty())
+        xml += QStringLiteral(R"(<a:endParaRPr sz="%1"/>)").arg(size);
     return xml + QStringLiteral("</a:p>");
 }
 
-QString textBoxXml(const TextBox& box, int id, const char* name, const char* placeholder, const QString& language) {
+QString paragraphsXml(const TextBox& box, double gap, const QString& language) {
     constexpr int kLargestNumber = 32'767;
     QString paragraphs;
-    int first = 0;
-    int last = 0;
+    // For each open list, the numbers of its first and its last point.
+    std::vector<std::pair<int, int>> lists;
     for (const Paragraph& each : box.paragraphs) {
+        lists.resize(static_cast<std::size_t>(each.depth) + 1);
+        auto& [first, last] = lists.back();
         // All points of one list name the number of its first.
         const int number = std::min(each.point.value_or(0), kLargestNumber);
         if (last == 0 || number != last + 1)
             first = number;
         last = number;
-        paragraphs += paragraphXml(each, first, box.fontSize, language);
+        paragraphs += paragraphXml(each, first, box, gap, language);
     }
-    return filled("text-box", {{"id", QString::number(id)},
-                               {"name", QLatin1String(name)},
-                               {"placeholder", QLatin1String(placeholder)},
-                               {"frame", frameXml(box.place)},
-                               {"side", emu(box.margins.left())},
-                               {"above", emu(box.margins.top())},
-                               {"paragraphs", paragraphs.isEmpty() ? QStringLiteral("<a:p/>") : paragraphs}});
+    return paragraphs.isEmpty() ? QStringLiteral("<a:p/>") : paragraphs;
+}
+
+/// Without a placeholder, it is a box that the slide's layout does not have.
+QString textBoxXml(const TextBox& box, int id, const char* name, const char* placeholder, const QString& language) {
+    const double gap = box.isCode ? 0 : scene::kParagraphGap * box.fontSize;
+    return filled(placeholder ? "text-box" : "own-text-box",
+                  {{"id", QString::number(id)},
+                   {"name", QLatin1String(name)},
+                   {"placeholder", QLatin1String(placeholder)},
+                   {"frame", frameXml(box.place)},
+                   {"ground", box.isCode ? fillXml("bg2") : QStringLiteral("<a:noFill/>")},
+                   {"side", emu(box.margins.left())},
+                   {"above", emu(box.margins.top())},
+                   {"paragraphs", paragraphsXml(box, gap, language)}});
+}
+
+QString tableXml(const Table& table, int id, const QString& language) {
+    QString grid;
+    for (const double width : table.columns)
+        grid += QStringLiteral(R"(<a:gridCol w="%1"/>)").arg(emu(width));
+    QString rows;
+    auto cell = table.cells.begin();
+    for (const double height : table.rows) {
+        const bool isHead = rows.isEmpty();
+        rows += QStringLiteral(R"(<a:tr h="%1">)").arg(emu(height));
+        for (std::size_t i = 0; i < table.columns.size(); ++i, ++cell)
+            rows += filled("table-cell", {{"paragraphs", paragraphsXml(*cell, 0, language)},
+                                          {"side", emu(cell->margins.left())},
+                                          {"above", emu(cell->margins.top())},
+                                          {"rule", emu(isHead ? 1.5 : 0.5)},
+                                          {"ruleFill", fillXml(isHead ? "accent1" : "tx2")}});
+        rows += QLatin1String("</a:tr>");
+    }
+    return filled("table", {{"id", QString::number(id)},
+                            {"frame", frameXml(table.place).replace(QLatin1String("a:xfrm"), QLatin1String("p:xfrm"))},
+                            {"grid", grid},
+                            {"rows", rows}});
 }
 
 QString timingXml(int milliseconds, bool hasText) {
@@ -122,13 +170,25 @@ QString slideXml(const Page& page, const QString& language) {
         shapes +=
             textBoxXml(page.body, 3, "Text", page.isTitle ? R"(type="subTitle" idx="1")" : R"(idx="1")", language);
     QString timing;
-    if (const std::optional<Picture>& picture = page.picture) {
-        shapes += filled(picture->mp4.isEmpty() ? "picture" : "clip",
-                         {{"description", xmlText(picture->description)}, {"frame", frameXml(picture->place)}});
-        if (!picture->mp4.isEmpty())
-            timing = timingXml(picture->milliseconds, !page.body.paragraphs.empty());
+    int id = 4;
+    for (std::size_t i = 0; i < page.pictures.size(); ++i) {
+        const Picture& picture = page.pictures[i];
+        shapes += filled(picture.mp4.isEmpty() ? "picture" : "clip", {{"id", QString::number(id++)},
+                                                                      {"link", pictureLink(i)},
+                                                                      {"description", xmlText(picture.description)},
+                                                                      {"frame", frameXml(picture.place)}});
+        if (!picture.mp4.isEmpty())
+            timing = timingXml(picture.milliseconds, !page.body.paragraphs.empty());
     }
+    for (const TextBox& box : page.moreText)
+        shapes += textBoxXml(box, id++, box.isCode ? "Code" : "Text", nullptr, language);
+    for (const Table& table : page.tables)
+        shapes += tableXml(table, id++, language);
     return filled("slide", {{"shapes", shapes}, {"timing", timing}});
+}
+
+QString pictureLink(std::size_t position) {
+    return QStringLiteral("picture") + (position == 0 ? QString() : QString::number(position + 1));
 }
 
 QString notesXml(const QString& notes, const QString& language) {

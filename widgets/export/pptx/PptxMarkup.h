@@ -18,4 +18,7 @@ QString xmlText(const QString& text);
 QString slideXml(const Page& page, const QString& language);
 QString notesXml(const QString& notes, const QString& language);
 
+/// The id by which a slide refers to the file of its picture at this position.
+QString pictureLink(std::size_t position);
+
 } // namespace raftarium::pptx

@@ -69,17 +69,18 @@ raft::Expected<void> Writer::add(const Page& page) {
     };
     const QString slide = numbered("ppt/slides/slide%1.xml");
     std::vector<Link> links{{QStringLiteral("layout"), "slideLayout", page.isTitle ? kTitleLayout : kContentLayout}};
-    if (page.picture) {
-        links.push_back({QStringLiteral("picture"), "image", numbered("ppt/media/image%1.png")});
-        zip_.add(links.back().target, page.picture->png, ZipFile::Packing::stored);
+    for (std::size_t i = 0; i < page.pictures.size(); ++i) {
+        const QString suffix = i == 0 ? QString() : QStringLiteral("-%1").arg(i + 1);
+        links.push_back({pictureLink(i), "image", numbered("ppt/media/image%1") + suffix + QLatin1String(".png")});
+        zip_.add(links.back().target, page.pictures[i].png, ZipFile::Packing::stored);
     }
-    if (page.picture && !page.picture->mp4.isEmpty()) {
+    if (!page.pictures.empty() && !page.pictures.front().mp4.isEmpty()) {
         // The standard knows only the first link. PowerPoint needs the second for a video inside the file.
         const QString clip = numbered("ppt/media/media%1.mp4");
         links.push_back({QStringLiteral("video"), "video", clip});
         links.push_back(
             {QStringLiteral("media"), "http://schemas.microsoft.com/office/2007/relationships/media", clip});
-        zip_.add(clip, page.picture->mp4, ZipFile::Packing::stored);
+        zip_.add(clip, page.pictures.front().mp4, ZipFile::Packing::stored);
     }
     if (!page.notes.isEmpty()) {
         hasNotes_ = true;

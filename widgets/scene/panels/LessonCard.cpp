@@ -179,7 +179,7 @@ private:
         if (guide_.at() == 0 || guide_.stops()[guide_.at() - 1].lesson != stop.lesson) {
             if (!stop.isAgain && stop.note.empty())
                 addSaid(Role::quiet, raft::literalText(guide_.lesson().aim));
-            for (const std::string& note : guide_.lesson().notes)
+            for (const std::string& note : raft::proseOf(guide_.lesson().opening))
                 addSaid(Role::quiet, note);
         }
         const raft::StepText text = raft::partsOf(guide_.step());

@@ -3,18 +3,14 @@
 
 #include "raftcore/values/Letters.h"
 #include "raftcore/values/Typesetting.h"
-#include "widgets/scene/picture/Sketch.h"
 
-#include <cmath>
+#include <array>
 
 namespace scene {
 
 namespace {
 
 using SlideStyle = SlideParagraph::Style;
-
-/// A text that does not fit is tried again at this share of its size.
-constexpr double kTextShrinks = 0.93;
 
 /// A paragraph without its markup.
 struct SetParagraph {
@@ -34,7 +30,7 @@ SetParagraph typeset(const SlideParagraph& paragraph, double width, double size,
         widest = isBold ? Weight::bold : widest;
     }
     if (!set.text.empty())
-        set.lines = wrapped(measure, set.text, {size, widest}, width - 2 * kTextSide * size, set.text.size());
+        set.lines = wrapped(measure, set.text, {size, widest}, width, set.text.size() + 1);
     return set;
 }
 
@@ -57,14 +53,24 @@ SlideText flowed(const SlideText& text, double width, double size) {
     return joined;
 }
 
-/// Returns where the next paragraph begins.
-double drawParagraph(Sketch& sketch, const SetParagraph& set, double y, double size, Color color, double indent = 0) {
+} // namespace
+
+double drawMarked(Sketch& sketch, const SlideParagraph& paragraph, const Rect& column, double size, Anchor anchor) {
+    const Theme& theme = sketch.theme();
+    // In the order of the styles.
+    const Color color =
+        std::array{theme.ink, theme.ink, theme.soft, theme.accent}[static_cast<std::size_t>(paragraph.style)];
+    const SetParagraph set = typeset(paragraph, column.width, size, sketch.measure());
+    double y = column.y;
     std::size_t offset = 0;
     for (const std::string& line : set.lines) {
         if (const std::size_t found = set.text.find(line, offset); found != std::string::npos)
             offset = found;
         const auto isBold = [&](std::size_t at) { return set.isBold[std::min(offset + at, set.isBold.size() - 1)]; };
-        Point at{kTextSide * size + indent, y + kTextLine * size / 2};
+        Point at{column.x, y + kTextLine * size / 2};
+        if (anchor != Anchor::left)
+            at.x += (column.width - sketch.measure().width(line, {size, isBold(0) ? Weight::bold : Weight::regular})) /
+                    (anchor == Anchor::middle ? 2 : 1);
         for (std::size_t begin = 0, end = 0; begin < line.size(); begin = end) {
             while (end < line.size() && (isBold(end) == isBold(begin) || (line[end] & 0xC0) == 0x80))
                 ++end;
@@ -76,10 +82,8 @@ double drawParagraph(Sketch& sketch, const SetParagraph& set, double y, double s
         offset += line.size();
         y += kTextLine * size;
     }
-    return set.lines.empty() ? y : y + kParagraphGap * size;
+    return y;
 }
-
-} // namespace
 
 SlideText captionText(const std::string& caption, const std::string& below) {
     return {{raft::literalText(caption), SlideStyle::strong}, {raft::literalText(below)}};
@@ -132,7 +136,8 @@ SlideText operator+(SlideText first, const SlideText& second) {
 double heightOf(const SlideText& text, double width, double fontSize, const TextMeasure& measure) {
     double height = 2 * kTextAbove - kParagraphGap;
     for (const SlideParagraph& paragraph : flowed(text, width, fontSize)) {
-        if (const std::size_t lines = typeset(paragraph, width, fontSize, measure).lines.size(); lines > 0)
+        const double room = width - 2 * kTextSide * fontSize;
+        if (const std::size_t lines = typeset(paragraph, room, fontSize, measure).lines.size(); lines > 0)
             height += kTextLine * static_cast<double>(lines) + kParagraphGap;
     }
     return height * fontSize;
@@ -150,62 +155,12 @@ Picture slideText(const SlideText& text, double fontSize, const Canvas& canvas) 
     fontSize = fitted.fontSize;
     Sketch sketch(theme, canvas.measure);
     sketch.show({Subject::sentence, 0, 0, 0});
-    // In the order of the styles.
-    const std::array colors{theme.ink, theme.ink, theme.soft, theme.accent};
-    double y = kTextAbove * fontSize;
-    for (const SlideParagraph& paragraph : fitted.paragraphs)
-        y = drawParagraph(sketch, typeset(paragraph, canvas.size.width, fontSize, canvas.measure), y, fontSize,
-                          colors[static_cast<std::size_t>(paragraph.style)]);
+    Rect column{kTextSide * fontSize, kTextAbove * fontSize, canvas.size.width - 2 * kTextSide * fontSize, 0};
+    for (const SlideParagraph& paragraph : fitted.paragraphs) {
+        if (const double end = drawMarked(sketch, paragraph, column, fontSize); end > column.y)
+            column.y = end + kParagraphGap * fontSize;
+    }
     return {canvas.size, theme.window, {std::move(sketch).layer(LayerKind::words, true)}, {}};
-}
-
-/// Paragraphs and points in a column. Returns where they end.
-static double drawPoints(Sketch& sketch, const std::vector<std::string>& paragraphs, const Rect& column, double size,
-                         const Theme& theme) {
-    double y = column.y;
-    for (const std::string& each : paragraphs) {
-        const std::size_t marker = raft::markerLength(each);
-        const double indent = marker > 0 ? kPointIndent * size : 0;
-        if (marker > 0)
-            sketch.centeredText({column.x, y + kTextLine * size / 2}, each[0] == '-' ? "•" : each.substr(0, marker - 1),
-                                {size, Weight::bold}, theme.accent, Anchor::left);
-        const SetParagraph set =
-            typeset({each.substr(marker)}, column.width - indent + 2 * kTextSide * size, size, sketch.measure());
-        y = drawParagraph(sketch, set, y, size, theme.ink, column.x + indent - kTextSide * size) +
-            kParagraphGap * size / 2;
-    }
-    return y;
-}
-
-TextSlidePicture textSlide(const std::string& title, const raft::TextSlide& slide, bool isTitle, const Canvas& canvas) {
-    // In heights of a slide in 16:9.
-    constexpr double kAroundTextSlide = 0.09;
-    constexpr double kPointLetters = 0.047;
-    constexpr double kHeadingLetters = 0.068;
-    constexpr double kLectureTitleLetters = 0.095;
-    constexpr double kAboveTitle = 0.2;
-    constexpr double kWordsBesidePicture = 0.5;
-    const double unit = std::min(canvas.size.height, canvas.size.width * 9 / 16);
-    const Rect page = Rect{0, 0, canvas.size.width, canvas.size.height}.grown(-kAroundTextSlide * unit);
-    const bool standsAlone = isTitle || (slide.paragraphs.empty() && slide.picture.empty());
-    const double width = slide.picture.empty() ? page.width : kWordsBesidePicture * page.width;
-    // A long text shrinks until all of it fits.
-    for (double scale = 1;; scale *= kTextShrinks) {
-        Sketch sketch(canvas.theme, canvas.measure);
-        const double heading = (standsAlone ? kLectureTitleLetters : kHeadingLetters) * unit * std::sqrt(scale);
-        const double above = page.y + (standsAlone ? kAboveTitle * unit * scale : 0);
-        const double top = drawPoints(sketch, {"**" + raft::literalText(title) + "**"}, {page.x, above, page.width, 0},
-                                      heading, canvas.theme);
-        const double end =
-            drawPoints(sketch, slide.paragraphs, {page.x, top, width, 0}, kPointLetters * unit * scale, canvas.theme);
-        if (end > canvas.size.height && kPointLetters * unit * scale > 1)
-            continue;
-        const double left = slide.paragraphs.empty() ? page.x : page.x + width + kAroundTextSlide * unit / 2;
-        return {{canvas.size, canvas.theme.stage, {std::move(sketch).layer(LayerKind::words, true)}, {}},
-                {left, top, page.right() - left, page.bottom() - top},
-                {{page.x, above, page.width, top - above}, heading},
-                {{page.x, top, width, std::max(end, page.bottom()) - top}, kPointLetters * unit * scale}};
-    }
 }
 
 TextPlace slideTitlePlace(const std::string& title, Size size, const TextMeasure& measure) {
@@ -213,20 +168,18 @@ TextPlace slideTitlePlace(const std::string& title, Size size, const TextMeasure
     constexpr double kTitleLetters = 0.55;
     constexpr double kBesideTitle = 0.44;
     constexpr double kOverTitle = 0.2;
-    constexpr double kLeastShare = 0.65;
     const double large = kTitleLetters * size.height;
     const double side = kBesideTitle * size.height;
     const Rect box{side, kOverTitle * size.height, size.width - 2 * side, (1 - kOverTitle) * size.height};
     const double share = box.width / (measure.width(title, {large, Weight::bold}) + 1);
-    return {box, large * std::clamp(share, kLeastShare, 1.0)};
+    return {box, large * std::min(share, 1.0)};
 }
 
 Picture slideTitle(const std::string& title, Color ink, const Canvas& canvas) {
     const auto [box, size] = slideTitlePlace(title, canvas.size, canvas.measure);
     const Font font{size, Weight::bold};
     Sketch sketch(canvas.theme, canvas.measure);
-    sketch.centeredText({box.x, box.center().y}, elided(canvas.measure, title, font, box.width), font, ink,
-                        Anchor::left);
+    sketch.centeredText({box.x, box.center().y}, title, font, ink, Anchor::left);
     return {canvas.size, canvas.theme.stage, {std::move(sketch).layer(LayerKind::words, true)}, {}};
 }
 

@@ -4,7 +4,7 @@
 #include "raftcore/lesson/Screens.h"
 #include "widgets/scene/frame/Narration.h"
 #include "widgets/scene/picture/Canvas.h"
-#include "widgets/scene/picture/Picture.h"
+#include "widgets/scene/picture/Sketch.h"
 
 /// What an audience reads beside the stage: on the projector, on slides and in videos.
 namespace scene {
@@ -15,6 +15,10 @@ inline constexpr double kTextAbove = 0.6;
 inline constexpr double kTextLine = 1.28;
 inline constexpr double kParagraphGap = 0.45;
 inline constexpr double kPointIndent = 1.3;
+/// A text that does not fit is tried again at this share of its size.
+inline constexpr double kTextShrinks = 0.93;
+/// Smaller letters cannot be read from the last row: 14 points on a slide of PowerPoint. Relative to a slide's height.
+inline constexpr double kReadableLetters = 14.0 / 540;
 
 struct SlideParagraph {
     enum class Style : std::uint8_t { plain, strong, quiet, accent };
@@ -63,18 +67,11 @@ struct FittedText {
 FittedText fittedText(const SlideText& text, double fontSize, Size room, const TextMeasure& measure);
 Picture slideText(const SlideText& text, double fontSize, const Canvas& canvas);
 
-struct TextSlidePicture {
-    Picture words;
-    /// The room that they leave for the slide's picture.
-    Rect picture;
-    TextPlace heading;
-    TextPlace body;
-};
+/// Draws a text with markup in a column, whose height is ignored. Returns where its last line ends.
+double drawMarked(Sketch& sketch, const SlideParagraph& paragraph, const Rect& column, double size,
+                  Anchor anchor = Anchor::left);
 
-/// A whole slide without a stage. With `isTitle`, it opens a lecture.
-TextSlidePicture textSlide(const std::string& title, const raft::TextSlide& slide, bool isTitle, const Canvas& canvas);
-
-/// One line, whose letters shrink before it is cut. Its height sets their size.
+/// One line, whose letters shrink until it fits. Its height sets their greatest size.
 TextPlace slideTitlePlace(const std::string& title, Size size, const TextMeasure& measure);
 Picture slideTitle(const std::string& title, Color ink, const Canvas& canvas);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/picture/InterMeasure.h"
 
+#include "raftcore/values/Letters.h"
 #include "raftcore/values/Typesetting.h"
 #include "widgets/scene/picture/InterAdvances.h"
 
@@ -125,31 +126,55 @@ std::string elided(const TextMeasure& measure, std::string_view text, Font font,
     return best;
 }
 
+/// How much of a word fits: at least one character, and if possible up to a sign such as the slash in an address.
+static std::size_t fittingPart(const TextMeasure& measure, std::string_view word, Font font, double room) {
+    std::size_t end = 0;
+    for (std::size_t next = 0; next < word.size(); end = next) {
+        nextCharacter(word, next);
+        if (end > 0 && measure.width(word.substr(0, next), font) > room)
+            break;
+    }
+    const std::size_t sign = word.substr(0, end).find_last_of("/-_.,");
+    return end < word.size() && sign != std::string_view::npos && sign >= end / 2 ? sign + 1 : end;
+}
+
+/// Where the first line of a paragraph ends. It looks no further than a line can reach, so that wrapping takes linear
+/// time.
+static std::size_t lineEnd(const TextMeasure& measure, std::string_view text, Font font, double room) {
+    // No visible character takes more bytes for each em of its width.
+    constexpr double kMostBytesPerEm = 24;
+    auto reach = static_cast<std::size_t>(std::clamp(room / font.size, 1.0, 1e6) * kMostBytesPerEm);
+    while (reach < text.size() && (text[reach] & 0xC0) == 0x80)
+        ++reach;
+    if (reach >= text.size() && measure.width(text, font) <= room)
+        return text.size();
+    const std::string_view near = text.substr(0, reach);
+    std::size_t end = 0;
+    double width = 0;
+    for (std::size_t next = raft::nextLineEnd(near, 0); next < near.size(); next = raft::nextLineEnd(near, next)) {
+        width += measure.width(near.substr(end, next - end), font);
+        // The sum of the words is close to the line's width, but only the latter counts.
+        if (width > room - font.size && measure.width(near.substr(0, next), font) > room)
+            break;
+        end = next;
+    }
+    return end > 0 ? end : fittingPart(measure, near.substr(0, raft::nextLineEnd(near, 0)), font, room);
+}
+
 std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& text, Font font, double room,
                                  std::size_t most) {
     std::vector<std::string> lines;
-    std::size_t begin = 0;
-    while (begin < text.size() && lines.size() < most) {
-        const std::string rest = text.substr(begin, text.find('\n', begin) - begin);
-        if (lines.size() + 1 == most || measure.width(rest, font) <= room) {
-            begin += rest.size() + 1;
-            const bool isCut = lines.size() + 1 == most && begin < text.size();
-            lines.push_back(elided(measure, isCut ? rest + " …" : rest, font, room));
-            continue;
-        }
-        std::size_t end = std::string::npos;
-        for (std::size_t next = raft::nextLineEnd(rest, 0); next < rest.size(); next = raft::nextLineEnd(rest, next)) {
-            if (measure.width(std::string_view(rest).substr(0, next), font) > room)
-                break;
-            end = next;
-        }
-        if (end == std::string::npos) {
-            lines.push_back(elided(measure, rest, font, room));
-            begin += rest.size() + 1;
-            continue;
-        }
-        lines.push_back(rest.substr(0, end));
-        begin += end + (rest[end] == ' ' ? 1 : 0);
+    for (std::string_view later = text; !later.empty() && lines.size() < most;) {
+        std::string_view rest = raft::takeUntil(later, '\n');
+        do {
+            if (lines.size() + 1 == most) {
+                lines.push_back(elided(measure, std::string(rest) + (later.empty() ? "" : " …"), font, room));
+                return lines;
+            }
+            const std::size_t end = lineEnd(measure, rest, font, room);
+            lines.emplace_back(rest.substr(0, end));
+            rest.remove_prefix(end + (rest.substr(end).starts_with(' ') ? 1 : 0));
+        } while (!rest.empty());
     }
     return lines;
 }

@@ -47,7 +47,8 @@ public:
 /// The text, cut and ended with "…" if it is wider than `room` pixels; empty if not even "…" fits.
 std::string elided(const TextMeasure& measure, std::string_view text, Font font, double room);
 
-/// The text broken between words into at most `most` lines; the last one is cut if the text is longer.
+/// The text broken between words into at most `most` lines; the last one is cut if the text is longer. A word that is
+/// wider than a line goes on in the next.
 std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& text, Font font, double room,
                                  std::size_t most);
 

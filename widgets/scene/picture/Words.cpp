@@ -32,13 +32,20 @@ std::string Words::withAllowed(const std::string& line, const raft::Error& error
 }
 
 /// A place in a file. In a lesson it is a line, and that word needs a translation.
-static std::string placeWords(const std::string& place, const Words& words) {
+static std::string placeWords(std::string_view place, const Words& words) {
     constexpr std::string_view kLineWord = "line ";
-    const std::size_t end = std::min(place.find_first_not_of("0123456789", kLineWord.size()), place.size());
-    if (!place.starts_with(kLineWord) || end == kLineWord.size())
-        return place;
-    return words.say({QT_TRANSLATE_NOOP("text", "line %1"), {place.substr(kLineWord.size(), end - kLineWord.size())}}) +
-           place.substr(end);
+    std::string said;
+    while (place.starts_with(kLineWord)) {
+        const std::size_t end = std::min(place.find_first_not_of("0123456789–", kLineWord.size()), place.size());
+        if (end == kLineWord.size())
+            break;
+        said += words.say({QT_TRANSLATE_NOOP("text", "line %1"),
+                           {std::string(place.substr(kLineWord.size(), end - kLineWord.size()))}});
+        const std::size_t next = end + (place.substr(end).starts_with(", ") ? 2 : 0);
+        said += place.substr(end, next - end);
+        place.remove_prefix(next);
+    }
+    return said.append(place);
 }
 
 std::string Words::problem(const raft::Error& error) const {
