@@ -11353,6 +11353,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Are its captions still true?</source>
         <translation>Stimmen seine Texte noch?</translation>
     </message>
+    <message>
+        <source>Show your notes</source>
+        <translation>Eigene Notizen zeigen</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::StepPictures</name>
@@ -28340,6 +28344,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>it is left out of presentations and exports</source>
         <translation>das wird in Präsentationen und Exporten weggelassen</translation>
+    </message>
+    <message>
+        <source>other programs hide this slide, but here it is shown</source>
+        <translation>andere Programme verbergen diese Folie, aber hier wird sie gezeigt</translation>
+    </message>
+    <message>
+        <source>make it a quotation to keep it private</source>
+        <translation>mach ein Zitat daraus, damit sie privat bleibt</translation>
     </message>
 </context>
 </TS>

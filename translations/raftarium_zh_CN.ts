@@ -11331,6 +11331,10 @@ Click to go to the event that wrote it.</source>
         <source>Are its captions still true?</source>
         <translation>它的字幕还正确吗？</translation>
     </message>
+    <message>
+        <source>Show your notes</source>
+        <translation>显示你的备注</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::StepPictures</name>
@@ -28310,6 +28314,14 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>it is left out of presentations and exports</source>
         <translation>演示和导出时会略去它</translation>
+    </message>
+    <message>
+        <source>other programs hide this slide, but here it is shown</source>
+        <translation>其他程序会隐藏这张幻灯片，但这里会显示它</translation>
+    </message>
+    <message>
+        <source>make it a quotation to keep it private</source>
+        <translation>把它写成引用即可保持私密</translation>
     </message>
 </context>
 </TS>

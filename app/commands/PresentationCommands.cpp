@@ -8,7 +8,7 @@
 #include "widgets/controls/Setup.h"
 #include "widgets/export/Slideshow.h"
 
-#include <QGuiApplication>
+#include <QApplication>
 #include <QLocale>
 #include <QMenu>
 #include <QScreen>
@@ -107,6 +107,8 @@ void PresentationCommands::fill(QMenu& menu) {
     showsNotes_ = commands_.command(group, tr("Show your notes"), {Qt::Key_I}, [this] {
         if (showsNotes_->isChecked() && notes().isEmpty())
             commands_.say(tr("There are no notes for this moment."));
+        if (!presentation_)
+            lecture_.setHidesNotes(false);
     });
     showsNotes_->setObjectName(QStringLiteral("showNotes"));
     showsNotes_->setCheckable(true);
@@ -174,7 +176,12 @@ void PresentationCommands::removeBookmark() {
         commands_.say(tr("There is no bookmark at this moment."));
 }
 
-bool PresentationCommands::endBlack() {
+bool PresentationCommands::prepareToTurn() {
+    // Otherwise the next key of a remote control would be typed into a caption.
+    if (QWidget* focus = QApplication::focusWidget();
+        presentation_ && focus && focus->window() == window_ &&
+        (focus->inherits("QPlainTextEdit") || focus->inherits("QLineEdit")))
+        focus->clearFocus();
     const bool isBlack = presentation_ && presentation_->isBlack();
     if (isBlack)
         toggleBlack();
@@ -182,7 +189,7 @@ bool PresentationCommands::endBlack() {
 }
 
 void PresentationCommands::toNextBookmark() {
-    if (endBlack())
+    if (prepareToTurn())
         return;
     if (presentation_)
         presentation_->endPartitioning();
@@ -204,7 +211,7 @@ void PresentationCommands::toNextBookmark() {
 }
 
 void PresentationCommands::toPreviousBookmark() {
-    if (endBlack())
+    if (prepareToTurn())
         return;
     if (presentation_)
         presentation_->endPartitioning();
@@ -305,7 +312,9 @@ void PresentationCommands::decideWhatClassSees() {
         return;
     assignKeys();
     commands_.setClassSeesControls(sees == true);
-    lecture_.setHidesNotes(sees == true);
+    // After the presentation, the class still sees that screen.
+    if (sees.has_value())
+        lecture_.setHidesNotes(*sees);
     showsNotes_->setChecked(sees == false);
     for (const QPointer<QWidget>& dialog : std::exchange(hiddenDialogs_, {})) {
         if (dialog)

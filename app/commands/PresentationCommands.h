@@ -53,8 +53,8 @@ private:
     void toPreviousBookmark();
     void present(QScreen* screen);
     void toggleBlack();
-    /// Returns whether the screen was black. The key that brings the picture back does nothing else.
-    bool endBlack();
+    /// Leaves a text field, and ends a black screen. Returns whether it was black: then the key does nothing else.
+    bool prepareToTurn();
     void assignKeys();
     void watchScreens();
     void placeAnew();

@@ -41,7 +41,7 @@ LecturePlayer::LecturePlayer(LectureDocument& lecture, Document& document, Sessi
     // Queued, because the next example replaces the lesson that sends this.
     connect(&lessons, &LessonPlayer::changed, this, &LecturePlayer::followLesson, Qt::QueuedConnection);
     player.addPlayTaker([this] {
-        const bool isTaken = isPresenting_ && screen() != nullptr && at_ + 1 < screens_.all.size();
+        const bool isTaken = isPresenting_ && screen() != nullptr;
         if (isTaken)
             next();
         return isTaken;

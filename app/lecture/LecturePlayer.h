@@ -51,7 +51,7 @@ public:
 
     /// While presenting, `next` plays, and acting makes a what-if.
     void setPresenting(bool isPresenting);
-    /// True while the class sees the screen on which the notes are edited.
+    /// True from when the class sees the screen on which the notes are edited, until the presenter asks for them.
     [[nodiscard]] bool hidesNotes() const { return hidesNotes_; }
     void setHidesNotes(bool hides) {
         hidesNotes_ = hides;

@@ -79,6 +79,7 @@ QLayout* StepEditor::makeButtons() {
         row->addWidget(button);
         return button;
     };
+    showNotes_ = add("showHiddenNotes", tr("Show your notes"), [this] { player_.setHidesNotes(false); });
     addStep_ = add("addStep", tr("Add step"), [this] { addStep(); });
     addQuestion_ = add("addLectureQuestion", tr("Add question…"), [this] { askQuestion(true); });
     editQuestion_ = add("editQuestion", tr("Edit question…"), [this] { askQuestion(false); });
@@ -205,6 +206,7 @@ void StepEditor::showButtons() {
         button->setVisible(isOffered);
         button->setEnabled(isOffered);
     };
+    offer(showNotes_, player_.hidesNotes());
     offer(addStep_, isRun);
     addStep_->setEnabled(isRun && !screen);
     offer(addQuestion_, isRun && isMain && (!screen || (isStep && !screen->hasQuestion())));

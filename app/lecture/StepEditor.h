@@ -51,6 +51,7 @@ private:
     QLabel* hint_;
     QPlainTextEdit* caption_;
     QPlainTextEdit* notes_;
+    QPushButton* showNotes_ = nullptr;
     QPushButton* addStep_ = nullptr;
     QPushButton* addQuestion_ = nullptr;
     QPushButton* editQuestion_ = nullptr;

@@ -144,6 +144,11 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
          std::initializer_list<QWidget*>{heading_, stage_, logs_, question_, sentence_, slidePlace_, notes_, bar_})
         part->setParent(this);
     new EventHandler(*this, *heading_, QEvent::Paint, [this](QEvent& /*event*/) { return paintHeading(); });
+    new EventHandler(*this, *textSlide_, QEvent::MouseButtonRelease, [this](QEvent& event) {
+        if (static_cast<QMouseEvent&>(event).button() == Qt::LeftButton)
+            emit nextWanted();
+        return true;
+    });
     auto* row = new QHBoxLayout(bar_);
     row->addWidget(command_);
     row->addWidget(hints_, 1);

@@ -110,7 +110,7 @@ public:
 
 signals:
     void ended();
-    /// Enter was pressed on a lecture's screen.
+    /// Enter was pressed on a lecture's screen, or a text slide was clicked.
     void nextWanted();
     void panelClosing(const QWidget* panel);
 

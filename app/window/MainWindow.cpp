@@ -98,6 +98,9 @@ QWidget* MainWindow::makeNoticeBar() {
             [bar](const QString& path, const std::vector<raft::FileNotice>& notices) {
                 bar->setNotices(path, notices, false);
             });
+    // Saving moves the lines, and a presenter needs the room.
+    connect(&work_.lecture, &FileDocument::saved, bar, &QWidget::hide);
+    connect(&presenting_, &PresentationCommands::opened, bar, &QWidget::hide);
     // Queued, because the lecture gets its path only after it has said that it is open.
     connect(
         &work_.lecture, &LectureDocument::opened, bar,
@@ -209,6 +212,8 @@ void MainWindow::closeEvent(QCloseEvent* event) {
         });
         return;
     }
+    if (presenting_.presentation())
+        presenting_.togglePresentation();
     remember();
     QMainWindow::closeEvent(event);
 }

@@ -32,6 +32,14 @@ constexpr std::array kNoteForms{
     NoteForm{"备注："},
     NoteForm{"<aside", NoteForm::Reach::closing, "</aside>", true},
     NoteForm{"<divclass=\"notes\"", NoteForm::Reach::closing, "</div>", true},
+    NoteForm{"**notes:**"},
+    NoteForm{"**speakernotes:**"},
+    // What a browser hides.
+    NoteForm{"<details", NoteForm::Reach::closing, "</details>", true},
+    NoteForm{"<divhidden", NoteForm::Reach::closing, "</div>", true},
+    NoteForm{"<divstyle=\"display:none", NoteForm::Reach::closing, "</div>", true},
+    NoteForm{"<spanhidden", NoteForm::Reach::closing, "</span>", true},
+    NoteForm{"<spanstyle=\"display:none", NoteForm::Reach::closing, "</span>", true},
     // remark
     NoteForm{"???"},
     // Deckset, and a quotation that is indented too far.
@@ -40,6 +48,7 @@ constexpr std::array kNoteForms{
     // Pandoc and Quarto
     NoteForm{":::notes", NoteForm::Reach::closing, ":::"},
     NoteForm{":::{.notes", NoteForm::Reach::closing, ":::"},
+    NoteForm{":::{.content-hidden", NoteForm::Reach::closing, ":::"},
     // Beamer
     NoteForm{"\\note{", NoteForm::Reach::closing, "}", true},
     // Obsidian

@@ -151,6 +151,7 @@ private:
             file_.pictures.clear();
         }
         account_.report(file_);
+        reportHiddenSlides(file_, source_);
         reportUpgrade(file_, source_);
         for (const LineRange& each : laterParagraphs_)
             addUpgradeNotice(

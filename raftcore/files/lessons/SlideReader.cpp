@@ -89,6 +89,17 @@ static bool hasFormula(std::string_view line) {
     return false;
 }
 
+void reportHiddenSlides(LessonFile& file, const EditedLines& lines) {
+    for (std::size_t number = 1; number <= lines.count(); ++number) {
+        const std::string_view line = lines.line(number);
+        if ((line.starts_with('#') || line.starts_with("<!--")) &&
+            line.find("visibility=\"hidden\"") != std::string_view::npos)
+            addNotice(file.notices, {{{number, number}},
+                                     QT_TRANSLATE_NOOP("text", "other programs hide this slide, but here it is shown"),
+                                     QT_TRANSLATE_NOOP("text", "make it a quotation to keep it private")});
+    }
+}
+
 void reportDialect(const MarkdownBlock& block, bool followsText, const EditedLines& lines,
                    std::vector<FileNotice>& notices) {
     const LineRange range = block.allLines();

@@ -17,6 +17,9 @@ void addToSlide(TextSection& section, const MarkdownBlock& block, const EditedLi
 void reportDialect(const MarkdownBlock& block, bool followsText, const EditedLines& lines,
                    std::vector<FileNotice>& notices);
 
+/// Adds a notice for each slide that reveal.js or Quarto would skip.
+void reportHiddenSlides(LessonFile& file, const EditedLines& lines);
+
 /// Takes "*After this you can …* 8 min · §5.1" into the lesson. Returns what follows that in the same paragraph.
 std::string readAim(const MarkdownBlock& block, Lesson& lesson);
 

@@ -56,6 +56,9 @@ const std::vector<std::string> kPieces{
     "Words %% N@ %%",
     "\\note{N@\nN@}",
     "备注：N@",
+    "<details><summary>N@</summary>\n\nN@\n\n</details>",
+    "Words <span hidden>N@</span>",
+    "**Notes:** N@",
 };
 
 std::string randomLecture(Generator& random) {
@@ -143,6 +146,11 @@ TEST(EveryLine, AFileIsALectureByItsStructure) {
     EXPECT_TRUE(isLecture("# A\n\n" + run + "# B\n\n" + run));
     EXPECT_TRUE(isLecture("# A\n\n" + run + markText(LessonFileKind::lecture)));
     EXPECT_TRUE(isLecture("# A\n\n## B\n\n<!-- Raftarium lecture -->\n"));
+}
+
+TEST(EveryLine, ASlideThatOtherProgramsHideIsNamed) {
+    const auto file = readLessonFile(markText(LessonFileKind::lecture) + "\n# A\n## B {visibility=\"hidden\"}\n");
+    EXPECT_TRUE(isReported(*file, 3));
 }
 
 TEST(EveryLine, ListsAreNestedAndCountOn) {
