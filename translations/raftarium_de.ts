@@ -10638,6 +10638,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Black screen (B)</source>
         <translation>Schwarzer Bildschirm (B)</translation>
     </message>
+    <message>
+        <source>Page Down: what happens then</source>
+        <translation>Bild ab: was dann geschieht</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::PresentationWindow</name>
@@ -23470,38 +23474,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Drücke auf „Abspielen“, um zu sehen, wie es dazu kam.</translation>
     </message>
     <message>
-        <source>%1 commands</source>
-        <translation>%1 Befehle</translation>
-    </message>
-    <message>
-        <source>Committed: %1.</source>
-        <translation>Committet: %1.</translation>
-    </message>
-    <message>
-        <source>Not committed: %1.</source>
-        <translation>Nicht committet: %1.</translation>
-    </message>
-    <message>
-        <source>Lost: %1.</source>
-        <translation>Verloren: %1.</translation>
-    </message>
-    <message>
-        <source>No server leads</source>
-        <translation>Kein Server führt</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2</source>
-        <translation>%1 führt Term %2</translation>
-    </message>
-    <message>
-        <source>%1 and %2 both lead term %3</source>
-        <translation>%1 und %2 führen beide Term %3</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2, and %3 still leads term %4</source>
-        <translation>%1 führt Term %2, und %3 führt immer noch Term %4</translation>
-    </message>
-    <message>
         <source>A shorter stretch would show single messages.</source>
         <translation>Ein kürzerer Abschnitt würde einzelne Nachrichten zeigen.</translation>
     </message>
@@ -24296,10 +24268,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Wird der Eintrag von %1 an Index %2 committet?</translation>
     </message>
     <message>
-        <source>%1 wins the election, and leads term %3.</source>
-        <translation>%1 gewinnt die Wahl und ist Leader in Term %3.</translation>
-    </message>
-    <message>
         <source>%1 commits index %4.</source>
         <translation>%1 committet Index %4.</translation>
     </message>
@@ -24464,24 +24432,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>für eine Suche sind zu viele Nachrichten unterwegs</translation>
     </message>
     <message>
-        <source>%1 wins term %3 with the vote of %2.</source>
-        <translation>%1 gewinnt Term %3 mit der Stimme von %2.</translation>
-    </message>
-    <message>
-        <source>%1 wins term %3 with the votes of %2.</source>
-        <translation>%1 gewinnt Term %3 mit den Stimmen von %2.</translation>
-    </message>
-    <message>
         <source>%1 replaces its conflicting entries by %2&apos;s, up to index %4.</source>
         <translation>%1 ersetzt seine widersprechenden Einträge durch die von %2, bis Index %4.</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2 and takes one command.</source>
-        <translation>%1 ist Leader in Term %2 und nimmt einen Befehl an.</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2 and takes %3 commands.</source>
-        <translation>%1 ist Leader in Term %2 und nimmt %3 Befehle an.</translation>
     </message>
     <message>
         <source>The leaders from term %1 to term %2 are %3.</source>
@@ -25937,10 +25889,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>seconds</source>
         <translation>Sekunden</translation>
-    </message>
-    <message>
-        <source>Committed up to index %1.</source>
-        <translation>Committet bis Index %1.</translation>
     </message>
     <message>
         <source>a lesson is exported as a page, as slides or as a video</source>
@@ -27828,14 +27776,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ja, nach Reparaturen und Aufholen</translation>
     </message>
     <message>
-        <source>Several candidates in term %1: %2</source>
-        <translation>Mehrere Kandidaten in Term %1: %2</translation>
-    </message>
-    <message>
-        <source>The votes can split between them.</source>
-        <translation>Die Stimmen können sich auf sie verteilen.</translation>
-    </message>
-    <message>
         <source>committed, unless dashed</source>
         <extracomment>Above log entries, some of which have a dashed outline</extracomment>
         <translation>committet, außer gestrichelt</translation>
@@ -28093,18 +28033,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Einträge angenommen</translation>
     </message>
     <message>
-        <source>%1 gets votes from %2</source>
-        <translation>%1 bekommt Stimmen von %2</translation>
-    </message>
-    <message>
-        <source>All running servers follow %1</source>
-        <translation>Alle laufenden Server folgen %1</translation>
-    </message>
-    <message>
-        <source>Its heartbeats restart their timers.</source>
-        <translation>Seine Heartbeats starten ihre Timer neu.</translation>
-    </message>
-    <message>
         <source>A crash right after entries were replaced</source>
         <translation>Ein Absturz gleich nach dem Ersetzen von Einträgen</translation>
     </message>
@@ -28115,10 +28043,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The code fills in this %1 at %2.</source>
         <translation>Der Code füllt dieses %1 bei %2 aus.</translation>
-    </message>
-    <message>
-        <source>With its own vote, it wins as soon as enough of these replies have arrived.</source>
-        <translation>Mit seiner eigenen Stimme gewinnt er, sobald genug dieser Antworten angekommen sind.</translation>
     </message>
     <message>
         <source>%2 gets the vote of %1 with a false request: it gives %3 as its lastLogTerm, but its log ends in term %4.</source>
@@ -28139,14 +28063,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Leader election in Raft</source>
         <translation>Die Wahl des Leaders in Raft</translation>
-    </message>
-    <message>
-        <source>It does not wait for more replies.</source>
-        <translation>Er wartet nicht auf weitere Antworten.</translation>
-    </message>
-    <message>
-        <source>Its heartbeats restart the others&apos; election timers, the grey arcs.</source>
-        <translation>Seine Heartbeats starten die Wahltimer der anderen neu: die grauen Bögen.</translation>
     </message>
     <message>
         <source>Vote denied</source>
@@ -28196,14 +28112,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>This includes an AppendEntries that gave it its starting log.</source>
         <translation>Dazu gehört ein AppendEntries, das ihm sein Anfangslog gab.</translation>
-    </message>
-    <message>
-        <source>After its last heartbeats, the election timers run down.</source>
-        <translation>Nach seinen letzten Heartbeats laufen die Wahltimer ab.</translation>
-    </message>
-    <message>
-        <source>It has already heard from %1.</source>
-        <translation>Von %1 hat er schon Antwort.</translation>
     </message>
     <message>
         <source>Student number:</source>
@@ -28352,6 +28260,1023 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>make it a quotation to keep it private</source>
         <translation>mach ein Zitat daraus, damit sie privat bleibt</translation>
+    </message>
+    <message>
+        <source>No server runs.</source>
+        <translation>Kein Server läuft.</translation>
+    </message>
+    <message>
+        <source>No server reaches a majority, so nobody can be elected.</source>
+        <translation>Kein Server erreicht eine Mehrheit, also kann niemand gewählt werden.</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 servers runs, so nobody can be elected.</source>
+        <translation>Nur %1 von %2 Servern läuft, also kann niemand gewählt werden.</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 servers run, so nobody can be elected.</source>
+        <translation>Nur %1 von %2 Servern laufen, also kann niemand gewählt werden.</translation>
+    </message>
+    <message>
+        <source>%1 takes one command.</source>
+        <translation>%1 nimmt einen Befehl an.</translation>
+    </message>
+    <message>
+        <source>%1 takes %2 commands.</source>
+        <translation>%1 nimmt %2 Befehle an.</translation>
+    </message>
+    <message>
+        <source>A vote</source>
+        <translation>Eine Stimme</translation>
+    </message>
+    <message>
+        <source>A heartbeat</source>
+        <translation>Ein Heartbeat</translation>
+    </message>
+    <message>
+        <source>A message</source>
+        <translation>Eine Nachricht</translation>
+    </message>
+    <message>
+        <source>A request for a vote</source>
+        <translation>Eine Bitte um eine Stimme</translation>
+    </message>
+    <message>
+        <source>A part of a snapshot</source>
+        <translation>Ein Teil eines Snapshots</translation>
+    </message>
+    <message>
+        <source>A request</source>
+        <translation>Eine Anfrage</translation>
+    </message>
+    <message>
+        <source>An answer</source>
+        <translation>Eine Antwort</translation>
+    </message>
+    <message>
+        <source>All messages</source>
+        <translation>Alle Nachrichten</translation>
+    </message>
+    <message>
+        <source>Entries and heartbeats</source>
+        <translation>Einträge und Heartbeats</translation>
+    </message>
+    <message>
+        <source>Requests for votes</source>
+        <translation>Bitten um Stimmen</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>Stimmen</translation>
+    </message>
+    <message>
+        <source>Answers to clients</source>
+        <translation>Antworten an Clients</translation>
+    </message>
+    <message>
+        <source>Some messages</source>
+        <translation>Manche Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1 has missed %2.</source>
+        <translation>%1 hat %2 verpasst.</translation>
+    </message>
+    <message>
+        <source>%1 crashes, and its disk forgets what it had last written.</source>
+        <translation>%1 stürzt ab, und seine Platte vergisst, was sie zuletzt geschrieben hat.</translation>
+    </message>
+    <message>
+        <source>%1 crashes.</source>
+        <translation>%1 stürzt ab.</translation>
+    </message>
+    <message>
+        <source>%1 runs again.</source>
+        <translation>%1 läuft wieder.</translation>
+    </message>
+    <message>
+        <source>The election timer of %1 runs out.</source>
+        <translation>Der Wahltimer von %1 läuft ab.</translation>
+    </message>
+    <message>
+        <source>%1 sends a heartbeat.</source>
+        <translation>%1 sendet einen Heartbeat.</translation>
+    </message>
+    <message>
+        <source>%1 is asked for a snapshot.</source>
+        <translation>%1 soll einen Snapshot anlegen.</translation>
+    </message>
+    <message>
+        <source>The election timers are set to run out together.</source>
+        <translation>Die Wahltimer werden so gestellt, dass sie gleichzeitig ablaufen.</translation>
+    </message>
+    <message>
+        <source>The election timers are set far apart.</source>
+        <translation>Die Wahltimer werden weit auseinander gestellt.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 jumps.</source>
+        <translation>Die Uhr von %1 springt.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs slow.</source>
+        <translation>Die Uhr von %1 geht zu langsam.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs fast.</source>
+        <translation>Die Uhr von %1 geht zu schnell.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 keeps time again.</source>
+        <translation>Die Uhr von %1 geht wieder richtig.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 works normally again.</source>
+        <translation>Die Platte von %1 arbeitet wieder normal.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 becomes slow.</source>
+        <translation>Die Platte von %1 wird langsam.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is full.</source>
+        <translation>Die Platte von %1 ist voll.</translation>
+    </message>
+    <message>
+        <source>%1 loses all that was on its disk.</source>
+        <translation>%1 verliert alles, was auf seiner Platte war.</translation>
+    </message>
+    <message>
+        <source>%1 gets the priority %2 in elections.</source>
+        <translation>%1 bekommt bei Wahlen die Priorität %2.</translation>
+    </message>
+    <message>
+        <source>The network splits: %1.</source>
+        <translation>Das Netz zerfällt: %1.</translation>
+    </message>
+    <message>
+        <source>%1 no longer get through.</source>
+        <translation>%1 kommen nicht mehr an.</translation>
+    </message>
+    <message>
+        <source>%1 no longer get to %3.</source>
+        <translation>%1 kommen bei %3 nicht mehr an.</translation>
+    </message>
+    <message>
+        <source>%1 from %2 no longer get through.</source>
+        <translation>%1 von %2 kommen nicht mehr an.</translation>
+    </message>
+    <message>
+        <source>%1 from %2 no longer get to %3.</source>
+        <translation>%1 von %2 kommen bei %3 nicht mehr an.</translation>
+    </message>
+    <message>
+        <source>Messages from %1 no longer get to %2.</source>
+        <translation>Nachrichten von %1 kommen bei %2 nicht mehr an.</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 is healed.</source>
+        <translation>Die Verbindung von %1 zu %2 steht wieder.</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is healed.</source>
+        <translation>Die Verbindung zwischen %1 und %2 steht wieder.</translation>
+    </message>
+    <message>
+        <source>The network heals.</source>
+        <translation>Das Netz ist wieder ganz.</translation>
+    </message>
+    <message>
+        <source>Fewer messages are blocked.</source>
+        <translation>Weniger Nachrichten werden blockiert.</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is made up.</source>
+        <translation>%1 von %2 an %3 wird erfunden.</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is dropped.</source>
+        <translation>%1 von %2 an %3 wird verworfen.</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is delayed.</source>
+        <translation>%1 von %2 an %3 wird verzögert.</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is duplicated.</source>
+        <translation>%1 von %2 an %3 wird verdoppelt.</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is delivered now.</source>
+        <translation>%1 von %2 an %3 wird sofort zugestellt.</translation>
+    </message>
+    <message>
+        <source>It carries %1.</source>
+        <translation>Die Nachricht enthält %1.</translation>
+    </message>
+    <message>
+        <source>Messages from %2 to %3 now take %1 ms.</source>
+        <translation>Nachrichten von %2 an %3 brauchen jetzt %1 ms.</translation>
+    </message>
+    <message>
+        <source>Election timers now run for %1 ms.</source>
+        <translation>Wahltimer laufen jetzt %1 ms.</translation>
+    </message>
+    <message>
+        <source>Messages now take %1 ms.</source>
+        <translation>Nachrichten brauchen jetzt %1 ms.</translation>
+    </message>
+    <message>
+        <source>Some messages get lost from now on.</source>
+        <translation>Ab jetzt gehen manche Nachrichten verloren.</translation>
+    </message>
+    <message>
+        <source>Fewer messages get lost from now on.</source>
+        <translation>Ab jetzt gehen weniger Nachrichten verloren.</translation>
+    </message>
+    <message>
+        <source>The timers run by themselves now.</source>
+        <translation>Die Timer laufen jetzt von selbst.</translation>
+    </message>
+    <message>
+        <source>The timing changes.</source>
+        <translation>Die Zeiten ändern sich.</translation>
+    </message>
+    <message>
+        <source>The settings of the protocol change.</source>
+        <translation>Die Einstellungen des Protokolls ändern sich.</translation>
+    </message>
+    <message>
+        <source>The random faults end.</source>
+        <translation>Die zufälligen Störungen enden.</translation>
+    </message>
+    <message>
+        <source>Faults happen at random from now on.</source>
+        <translation>Ab jetzt gibt es zufällige Störungen.</translation>
+    </message>
+    <message>
+        <source>Clients keep sending commands from now on.</source>
+        <translation>Ab jetzt senden Clients laufend Befehle.</translation>
+    </message>
+    <message>
+        <source>The clients send no new commands.</source>
+        <translation>Die Clients senden keine neuen Befehle.</translation>
+    </message>
+    <message>
+        <source>The servers keep every rule again.</source>
+        <translation>Die Server halten wieder jede Regel ein.</translation>
+    </message>
+    <message>
+        <source>A client is given %1 to send.</source>
+        <translation>Ein Client soll %1 senden.</translation>
+    </message>
+    <message>
+        <source>A client asks %1 for %2.</source>
+        <translation>Ein Client fragt %1 nach %2.</translation>
+    </message>
+    <message>
+        <source>The leader is asked to transfer its leadership.</source>
+        <translation>Der Leader soll die Führung übergeben.</translation>
+    </message>
+    <message>
+        <source>%1 is to join the cluster.</source>
+        <translation>%1 soll dem Cluster beitreten.</translation>
+    </message>
+    <message>
+        <source>%1 is to leave the cluster.</source>
+        <translation>%1 soll den Cluster verlassen.</translation>
+    </message>
+    <message>
+        <source>%1 is to become a voter.</source>
+        <translation>%1 soll stimmberechtigt werden.</translation>
+    </message>
+    <message>
+        <source>The voters are to be %1.</source>
+        <translation>Stimmberechtigt sollen %1 sein.</translation>
+    </message>
+    <message>
+        <source>The joint configuration is to end.</source>
+        <translation>Die gemeinsame Konfiguration soll enden.</translation>
+    </message>
+    <message>
+        <source>Each server has this mistake: “%1”.</source>
+        <translation>Jeder Server hat diesen Fehler: „%1“.</translation>
+    </message>
+    <message>
+        <source>This mistake is built into %2: “%1”.</source>
+        <translation>Dieser Fehler steckt in %2: „%1“.</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because it is transferring its leadership.</source>
+        <translation>%1 lehnt ab, weil er gerade die Führung übergibt.</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because its disk is full.</source>
+        <translation>%1 lehnt ab, weil seine Platte voll ist.</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because too many commands are waiting.</source>
+        <translation>%1 lehnt ab, weil zu viele Befehle warten.</translation>
+    </message>
+    <message>
+        <source>%1 refuses.</source>
+        <translation>%1 lehnt ab.</translation>
+    </message>
+    <message>
+        <source>%1 does not lead, and refuses.</source>
+        <translation>%1 ist nicht Leader und lehnt ab.</translation>
+    </message>
+    <message>
+        <source>%1 does not lead, and sends the client to %2.</source>
+        <translation>%1 ist nicht Leader und schickt den Client zu %2.</translation>
+    </message>
+    <message>
+        <source>%1 cannot answer, because no majority confirms that it still leads.</source>
+        <translation>%1 kann nicht antworten, weil keine Mehrheit bestätigt, dass er noch Leader ist.</translation>
+    </message>
+    <message>
+        <source>The client that asked %1 for %2 gets no value.</source>
+        <translation>Der Client, der %1 nach %2 gefragt hat, bekommt keinen Wert.</translation>
+    </message>
+    <message>
+        <source>A client reads %2=%3 from %1.</source>
+        <translation>Ein Client liest %2=%3 von %1.</translation>
+    </message>
+    <message>
+        <source>A client reads from %1 that %2 has no value.</source>
+        <translation>Ein Client liest von %1, dass %2 keinen Wert hat.</translation>
+    </message>
+    <message>
+        <source>That is out of date: %1 was already %2 when it asked.</source>
+        <translation>Das ist veraltet: %1 war schon %2, als er fragte.</translation>
+    </message>
+    <message>
+        <source>That is out of date.</source>
+        <translation>Das ist veraltet.</translation>
+    </message>
+    <message>
+        <source>%1 trusts its lease, and has asked nobody.</source>
+        <translation>%1 verlässt sich auf sein Lease und hat niemanden gefragt.</translation>
+    </message>
+    <message>
+        <source>A client has no result yet, and sends its request again.</source>
+        <translation>Ein Client hat noch kein Ergebnis und sendet seine Anfrage noch einmal.</translation>
+    </message>
+    <message>
+        <source>%1 recognises a command by its session, and does not execute it again.</source>
+        <translation>%1 erkennt einen Befehl an seiner Sitzung und führt ihn nicht noch einmal aus.</translation>
+    </message>
+    <message>
+        <source>%1 lets the read wait until an entry of its own term is committed.</source>
+        <translation>%1 lässt das Lesen warten, bis ein Eintrag seines eigenen Terms committet ist.</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2, because the leader&apos;s log has something else there.</source>
+        <translation>%1 löscht %2, weil im Log des Leaders dort etwas anderes steht.</translation>
+    </message>
+    <message>
+        <source>A majority held it, but it was not committed.</source>
+        <translation>Eine Mehrheit hatte den Eintrag, aber er war nicht committet.</translation>
+    </message>
+    <message>
+        <source>%1 gets a command, and stores it as %2.</source>
+        <translation>%1 bekommt einen Befehl und speichert ihn als %2.</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit that.</source>
+        <translation>%1 kann das nicht committen.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 servers hold %3, but it is from an earlier term.</source>
+        <translation>%1 von %2 Servern haben %3, aber der Eintrag stammt aus einem früheren Term.</translation>
+    </message>
+    <message>
+        <source>%1 can commit it only together with an entry of its own term.</source>
+        <translation>%1 kann ihn nur zusammen mit einem Eintrag seines eigenen Terms committen.</translation>
+    </message>
+    <message>
+        <source>The new leader does not hold %1.</source>
+        <translation>Der neue Leader hat %1 nicht.</translation>
+    </message>
+    <message>
+        <source>%1 is committed.</source>
+        <translation>%1 ist committet.</translation>
+    </message>
+    <message>
+        <source>%1 are committed.</source>
+        <translation>%1 sind committet.</translation>
+    </message>
+    <message>
+        <source>A majority holds an entry of the leader&apos;s own term, and that commits all before it.</source>
+        <translation>Eine Mehrheit hat einen Eintrag aus dem eigenen Term des Leaders, und der committet alle davor.</translation>
+    </message>
+    <message>
+        <source>That took %1 ms.</source>
+        <translation>Das hat %1 ms gedauert.</translation>
+    </message>
+    <message>
+        <source>%1 is lost: a different entry is committed in its place.</source>
+        <translation>%1 ist verloren: An dieser Stelle ist ein anderer Eintrag committet.</translation>
+    </message>
+    <message>
+        <source>%1 are lost: different entries are committed in their places.</source>
+        <translation>%1 sind verloren: An ihren Stellen sind andere Einträge committet.</translation>
+    </message>
+    <message>
+        <source>%1 is lost: no server holds it any more.</source>
+        <translation>%1 ist verloren: Kein Server hat den Eintrag mehr.</translation>
+    </message>
+    <message>
+        <source>%1 are lost: no server holds them any more.</source>
+        <translation>%1 sind verloren: Kein Server hat sie mehr.</translation>
+    </message>
+    <message>
+        <source>It was never committed, although a majority held it.</source>
+        <translation>Der Eintrag war nie committet, obwohl eine Mehrheit ihn hatte.</translation>
+    </message>
+    <message>
+        <source>It was never committed.</source>
+        <translation>Der Eintrag war nie committet.</translation>
+    </message>
+    <message>
+        <source>They were never committed.</source>
+        <translation>Sie waren nie committet.</translation>
+    </message>
+    <message>
+        <source>One more command is committed.</source>
+        <translation>Ein weiterer Befehl ist committet.</translation>
+    </message>
+    <message>
+        <source>%1 more commands are committed.</source>
+        <translation>%1 weitere Befehle sind committet.</translation>
+    </message>
+    <message>
+        <source>%1 ignores it, because %2 has left and joined again since.</source>
+        <translation>%1 ignoriert sie, weil %2 inzwischen aus- und wieder eingetreten ist.</translation>
+    </message>
+    <message>
+        <source>%1 ignores it, because it is of an earlier term.</source>
+        <translation>%1 ignoriert sie, weil sie aus einem früheren Term stammt.</translation>
+    </message>
+    <message>
+        <source>%1 refuses it, because it is of an earlier term.</source>
+        <translation>%1 lehnt sie ab, weil sie aus einem früheren Term stammt.</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because it has already given its vote of this term.</source>
+        <translation>%1 lehnt ab, weil er seine Stimme in diesem Term schon vergeben hat.</translation>
+    </message>
+    <message>
+        <source>%1 gives the same vote again.</source>
+        <translation>%1 gibt dieselbe Stimme noch einmal.</translation>
+    </message>
+    <message>
+        <source>%1 has counted that answer already.</source>
+        <translation>%1 hat diese Antwort schon gezählt.</translation>
+    </message>
+    <message>
+        <source>%1 has these entries already, and deletes nothing.</source>
+        <translation>%1 hat diese Einträge schon und löscht nichts.</translation>
+    </message>
+    <message>
+        <source>%1 refuses the snapshot of %2, whose term is over.</source>
+        <translation>%1 lehnt den Snapshot von %2 ab, dessen Term vorbei ist.</translation>
+    </message>
+    <message>
+        <source>%1 gets a snapshot that brings nothing new, and keeps its log.</source>
+        <translation>%1 bekommt einen Snapshot, der nichts Neues bringt, und behält sein Log.</translation>
+    </message>
+    <message>
+        <source>%1 installs the snapshot, and keeps the entries after it.</source>
+        <translation>%1 installiert den Snapshot und behält die Einträge danach.</translation>
+    </message>
+    <message>
+        <source>%1 waits for a server with a higher priority to ask for votes.</source>
+        <translation>%1 wartet darauf, dass ein Server mit höherer Priorität um Stimmen bittet.</translation>
+    </message>
+    <message>
+        <source>%1 collects what comes while its disk is busy, and writes it in one go.</source>
+        <translation>%1 sammelt, was kommt, solange seine Platte beschäftigt ist, und schreibt es auf einmal.</translation>
+    </message>
+    <message>
+        <source>%1 hears that %2 has missed a message, and goes back to one at a time.</source>
+        <translation>%1 erfährt, dass %2 eine Nachricht verpasst hat, und sendet wieder eine nach der anderen.</translation>
+    </message>
+    <message>
+        <source>%1 refuses entries from %2, because it lacks those before them.</source>
+        <translation>%1 lehnt Einträge von %2 ab, weil ihm die davor fehlen.</translation>
+    </message>
+    <message>
+        <source>%1 gets entries that it already has, and changes nothing.</source>
+        <translation>%1 bekommt Einträge, die er schon hat, und ändert nichts.</translation>
+    </message>
+    <message>
+        <source>%1 leads already, so nothing happens.</source>
+        <translation>%1 ist schon Leader, also geschieht nichts.</translation>
+    </message>
+    <message>
+        <source>%1 does not take itself for a voter, so it starts no election.</source>
+        <translation>%1 hält sich nicht für stimmberechtigt und beginnt deshalb keine Wahl.</translation>
+    </message>
+    <message>
+        <source>%1 cannot start an election now.</source>
+        <translation>%1 kann jetzt keine Wahl beginnen.</translation>
+    </message>
+    <message>
+        <source>The delayed message from %2 reaches %1.</source>
+        <translation>Die verzögerte Nachricht von %2 erreicht %1.</translation>
+    </message>
+    <message>
+        <source>The copy of the message from %2 reaches %1.</source>
+        <translation>Die Kopie der Nachricht von %2 erreicht %1.</translation>
+    </message>
+    <message>
+        <source>%1 takes its state and the list of voters from its snapshot.</source>
+        <translation>%1 nimmt seinen Zustand und die Liste der Wähler aus seinem Snapshot.</translation>
+    </message>
+    <message>
+        <source>%1 sends entries to the others while its own disk is still writing them.</source>
+        <translation>%1 sendet Einträge an die anderen, während seine eigene Platte sie noch schreibt.</translation>
+    </message>
+    <message>
+        <source>%1 has not heard from a majority for too long, and steps down.</source>
+        <translation>%1 hat zu lange von keiner Mehrheit gehört und tritt zurück.</translation>
+    </message>
+    <message>
+        <source>%1 is no longer a voter, and steps down.</source>
+        <translation>%1 ist nicht mehr stimmberechtigt und tritt zurück.</translation>
+    </message>
+    <message>
+        <source>%1 hears of term %2, and steps down.</source>
+        <translation>%1 erfährt von Term %2 und tritt zurück.</translation>
+    </message>
+    <message>
+        <source>%1 steps down, because its disk is full.</source>
+        <translation>%1 tritt zurück, weil seine Platte voll ist.</translation>
+    </message>
+    <message>
+        <source>%1 steps down.</source>
+        <translation>%1 tritt zurück.</translation>
+    </message>
+    <message>
+        <source>%1 asks whether it could win, and keeps its term meanwhile.</source>
+        <translation>%1 fragt, ob er gewinnen könnte, und behält solange seinen Term.</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes in term %2, but cannot win.</source>
+        <translation>%1 bittet in Term %2 um Stimmen, kann aber nicht gewinnen.</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes.</source>
+        <translation>%1 bittet um Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 asks the others whether it could win an election.</source>
+        <translation>%1 fragt die anderen, ob er eine Wahl gewinnen könnte.</translation>
+    </message>
+    <message>
+        <source>%1 is told to take over, and asks for votes in term %2.</source>
+        <translation>%1 soll übernehmen und bittet in Term %2 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes in term %2.</source>
+        <translation>%1 bittet in Term %2 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 hears from no leader, and asks for votes in term %2.</source>
+        <translation>%1 hört von keinem Leader und bittet in Term %2 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes in term %2, too.</source>
+        <translation>Auch %1 bittet in Term %2 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>Nobody has won term %3, and %1 asks for votes in term %2.</source>
+        <translation>Niemand hat Term %3 gewonnen, und %1 bittet in Term %2 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>The timer ran out before all answers had arrived.</source>
+        <translation>Der Timer lief ab, bevor alle Antworten da waren.</translation>
+    </message>
+    <message>
+        <source>%1 still leads, and gives %2 no vote.</source>
+        <translation>%1 ist noch Leader und gibt %2 keine Stimme.</translation>
+    </message>
+    <message>
+        <source>%1 has recently heard from its leader, and gives %2 no vote.</source>
+        <translation>%1 hat vor Kurzem von seinem Leader gehört und gibt %2 keine Stimme.</translation>
+    </message>
+    <message>
+        <source>%1 gets no vote from %2, because its log is less up to date.</source>
+        <translation>%1 bekommt von %2 keine Stimme, weil sein Log weniger aktuell ist.</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2.</source>
+        <translation>%1 hat %2 nicht.</translation>
+    </message>
+    <message>
+        <source>The votes of term %1 split %2 between %3, so nobody has a majority.</source>
+        <translation>Die Stimmen in Term %1 verteilen sich %2 auf %3, also hat niemand eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>%1 becomes leader.</source>
+        <translation>%1 wird Leader.</translation>
+    </message>
+    <message>
+        <source>%1 becomes leader in term %2.</source>
+        <translation>%1 wird Leader in Term %2.</translation>
+    </message>
+    <message>
+        <source>%1 is paused, and still takes itself for the leader.</source>
+        <translation>%1 ist eingefroren und hält sich noch für den Leader.</translation>
+    </message>
+    <message>
+        <source>%1 has not heard of that, and still acts as leader.</source>
+        <translation>%1 weiß nichts davon und handelt weiter als Leader.</translation>
+    </message>
+    <message>
+        <source>%1 gets commands, and stores them as %2.</source>
+        <translation>%1 bekommt Befehle und speichert sie als %2.</translation>
+    </message>
+    <message>
+        <source>A client sends %2 to %1, and it is committed.</source>
+        <translation>Ein Client sendet %2 an %1, und der Befehl wird committet.</translation>
+    </message>
+    <message>
+        <source>A client sends %2 to %1, and they are committed.</source>
+        <translation>Ein Client sendet %2 an %1, und sie werden committet.</translation>
+    </message>
+    <message>
+        <source>%1 have caught up.</source>
+        <translation>%1 haben aufgeholt.</translation>
+    </message>
+    <message>
+        <source>%1 are lost.</source>
+        <translation>%1 sind verloren.</translation>
+    </message>
+    <message>
+        <source>%1 takes a snapshot of its state, which stands for its log up to entry %2.</source>
+        <translation>%1 legt einen Snapshot seines Zustands an, der für sein Log bis Eintrag %2 steht.</translation>
+    </message>
+    <message>
+        <source>%1 no longer has the entries that it wants to send to %2, and sends its snapshot.</source>
+        <translation>%1 hat die Einträge nicht mehr, die er an %2 senden will, und sendet seinen Snapshot.</translation>
+    </message>
+    <message>
+        <source>%1 looks for the last entry that it shares with %2, and goes back by whole terms.</source>
+        <translation>%1 sucht den letzten Eintrag, den er mit %2 teilt, und geht um ganze Terms zurück.</translation>
+    </message>
+    <message>
+        <source>%1 looks for the last entry that it shares with %2, and goes back entry by entry.</source>
+        <translation>%1 sucht den letzten Eintrag, den er mit %2 teilt, und geht Eintrag für Eintrag zurück.</translation>
+    </message>
+    <message>
+        <source>%1 has caught up.</source>
+        <translation>%1 hat aufgeholt.</translation>
+    </message>
+    <message>
+        <source>%1 has caught up: it got %2.</source>
+        <translation>%1 hat aufgeholt: Er hat %2 bekommen.</translation>
+    </message>
+    <message>
+        <source>%1 gave up %2.</source>
+        <translation>%1 hat %2 aufgegeben.</translation>
+    </message>
+    <message>
+        <source>%1 refuses the change.</source>
+        <translation>%1 lehnt die Änderung ab.</translation>
+    </message>
+    <message>
+        <source>%1 refuses the change, because an earlier one is not finished.</source>
+        <translation>%1 lehnt die Änderung ab, weil eine frühere noch nicht fertig ist.</translation>
+    </message>
+    <message>
+        <source>%1 refuses the change, because it has not yet committed an entry of its own term.</source>
+        <translation>%1 lehnt die Änderung ab, weil er noch keinen Eintrag seines eigenen Terms committet hat.</translation>
+    </message>
+    <message>
+        <source>%1 refuses the change, because only one voter may change at a time.</source>
+        <translation>%1 lehnt die Änderung ab, weil sich nur ein Wähler auf einmal ändern darf.</translation>
+    </message>
+    <message>
+        <source>%1 gives up the change, because the new servers do not catch up.</source>
+        <translation>%1 gibt die Änderung auf, weil die neuen Server nicht aufholen.</translation>
+    </message>
+    <message>
+        <source>%1 gives up the transfer, and goes on leading.</source>
+        <translation>%1 gibt die Übergabe auf und bleibt Leader.</translation>
+    </message>
+    <message>
+        <source>%1 deletes a change of members, and goes back to the voters %2.</source>
+        <translation>%1 löscht eine Änderung der Mitglieder und kehrt zu den Wählern %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 begins a joint configuration, with the old voters %2 and the new voters %3.</source>
+        <translation>%1 beginnt eine gemeinsame Konfiguration, mit den alten Wählern %2 und den neuen Wählern %3.</translation>
+    </message>
+    <message>
+        <source>A majority of the old voters and a majority of the new must agree now.</source>
+        <translation>Jetzt müssen eine Mehrheit der alten und eine Mehrheit der neuen Wähler zustimmen.</translation>
+    </message>
+    <message>
+        <source>%1 ends the joint configuration: only %2 are to vote.</source>
+        <translation>%1 beendet die gemeinsame Konfiguration: Nur %2 sollen abstimmen.</translation>
+    </message>
+    <message>
+        <source>%1 joins as a learner, which gets the log but has no vote.</source>
+        <translation>%1 tritt als Learner bei, der das Log bekommt, aber keine Stimme hat.</translation>
+    </message>
+    <message>
+        <source>%1 join as learners, which get the log but have no vote.</source>
+        <translation>%1 treten als Learner bei, die das Log bekommen, aber keine Stimme haben.</translation>
+    </message>
+    <message>
+        <source>The change takes effect only when it is applied.</source>
+        <translation>Die Änderung gilt erst, wenn sie angewendet wird.</translation>
+    </message>
+    <message>
+        <source>The change is committed: %1 is the only voter.</source>
+        <translation>Die Änderung ist committet: %1 ist der einzige Wähler.</translation>
+    </message>
+    <message>
+        <source>The change is committed: %1 are the voters.</source>
+        <translation>Die Änderung ist committet: %1 sind die Wähler.</translation>
+    </message>
+    <message>
+        <source> and </source>
+        <extracomment>Between the last two names of a list</extracomment>
+        <translation> und </translation>
+    </message>
+    <message>
+        <source> servers</source>
+        <extracomment>After a number above 8</extracomment>
+        <translation> Server</translation>
+    </message>
+    <message>
+        <source>entry </source>
+        <extracomment>Before the index of an entry</extracomment>
+        <translation>Eintrag </translation>
+    </message>
+    <message>
+        <source>Entry </source>
+        <translation>Eintrag </translation>
+    </message>
+    <message>
+        <source> commands</source>
+        <extracomment>After a number above 4</extracomment>
+        <translation> Befehle</translation>
+    </message>
+    <message>
+        <source> entries</source>
+        <extracomment>After a number above 4</extracomment>
+        <translation> Einträge</translation>
+    </message>
+    <message>
+        <source>A client sends %2 to %1.</source>
+        <translation>Ein Client sendet %2 an %1.</translation>
+    </message>
+    <message>
+        <source>%1 is committed a second time.</source>
+        <translation>%1 ist ein zweites Mal committet.</translation>
+    </message>
+    <message>
+        <source>%1 refuses a message of %2, whose term is over.</source>
+        <translation>%1 lehnt eine Nachricht von %2 ab, dessen Term vorbei ist.</translation>
+    </message>
+    <message>
+        <source>At the start, %1 leads term %2.</source>
+        <translation>Zu Beginn ist %1 Leader von Term %2.</translation>
+    </message>
+    <message>
+        <source>The servers begin with different logs.</source>
+        <translation>Die Server beginnen mit verschiedenen Logs.</translation>
+    </message>
+    <message>
+        <source>%1 is stopped from the start.</source>
+        <translation>%1 ist von Anfang an gestoppt.</translation>
+    </message>
+    <message>
+        <source>%1 are stopped from the start.</source>
+        <translation>%1 sind von Anfang an gestoppt.</translation>
+    </message>
+    <message>
+        <source>%1 is broken again.</source>
+        <translation>%1 ist wieder verletzt.</translation>
+    </message>
+    <message>
+        <source>%1 is broken.</source>
+        <translation>%1 ist verletzt.</translation>
+    </message>
+    <message>
+        <source>Its election timer begins again, and nobody leads.</source>
+        <translation>Sein Wahltimer beginnt von vorn, und es gibt keinen Leader.</translation>
+    </message>
+    <message>
+        <source>%1 breaks a rule here: “%2”.</source>
+        <translation>%1 bricht hier eine Regel: „%2“.</translation>
+    </message>
+    <message>
+        <source>%1 reaches only %2 of %3 servers.</source>
+        <translation>%1 erreicht nur %2 von %3 Servern.</translation>
+    </message>
+    <message>
+        <source>%1 can count on the answers of only %2 of %3 servers.</source>
+        <translation>%1 kann nur mit den Antworten von %2 der %3 Server rechnen.</translation>
+    </message>
+    <message>
+        <source>%1 needs both majorities, but reaches only %2 of the %3 new voters.</source>
+        <translation>%1 braucht beide Mehrheiten, erreicht aber nur %2 der %3 neuen Wähler.</translation>
+    </message>
+    <message>
+        <source>%1 needs both majorities, but reaches only %2 of the %3 old voters.</source>
+        <translation>%1 braucht beide Mehrheiten, erreicht aber nur %2 der %3 alten Wähler.</translation>
+    </message>
+    <message>
+        <source>%1 still leads, but cannot commit.</source>
+        <translation>%1 ist noch Leader, kann aber nicht committen.</translation>
+    </message>
+    <message>
+        <source>%1 still leads, but cannot commit new commands.</source>
+        <translation>%1 ist noch Leader, kann aber keine neuen Befehle committen.</translation>
+    </message>
+    <message>
+        <source>%1 still leads, but with only %2 of %3 servers it cannot commit.</source>
+        <translation>%1 ist noch Leader, kann aber mit nur %2 von %3 Servern nicht committen.</translation>
+    </message>
+    <message>
+        <source>%1 still leads, but with only %2 of %3 servers it cannot commit new commands.</source>
+        <translation>%1 ist noch Leader, kann aber mit nur %2 von %3 Servern keine neuen Befehle committen.</translation>
+    </message>
+    <message>
+        <source>A majority can elect a leader again.</source>
+        <translation>Eine Mehrheit kann wieder einen Leader wählen.</translation>
+    </message>
+    <message>
+        <source>The heartbeats stop, and nobody leads.</source>
+        <translation>Die Heartbeats bleiben aus, und es gibt keinen Leader.</translation>
+    </message>
+    <message>
+        <source>The others will hear nothing from their leader.</source>
+        <translation>Die anderen werden nichts von ihrem Leader hören.</translation>
+    </message>
+    <message>
+        <source>%1 still reaches a majority: %2 of %3 servers.</source>
+        <translation>%1 erreicht noch eine Mehrheit: %2 von %3 Servern.</translation>
+    </message>
+    <message>
+        <source>%1 reaches a majority again: %2 of %3 servers.</source>
+        <translation>%1 erreicht wieder eine Mehrheit: %2 von %3 Servern.</translation>
+    </message>
+    <message>
+        <source>%1 leads.</source>
+        <translation>%1 ist Leader.</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, and %3 is %4.</source>
+        <translation>%1 ist Leader von Term %2, und %3 ist %4.</translation>
+    </message>
+    <message>
+        <source>Nobody leads, and the election timers run down.</source>
+        <translation>Es gibt keinen Leader, und die Wahltimer laufen ab.</translation>
+    </message>
+    <message>
+        <source>Nobody leads.</source>
+        <translation>Es gibt keinen Leader.</translation>
+    </message>
+    <message>
+        <source>%1 acts as leader, too.</source>
+        <translation>Auch %1 handelt als Leader.</translation>
+    </message>
+    <message>
+        <source>%1 act as leaders, too.</source>
+        <translation>Auch %1 handeln als Leader.</translation>
+    </message>
+    <message>
+        <source>%1 does not hear the leader.</source>
+        <translation>%1 hört den Leader nicht.</translation>
+    </message>
+    <message>
+        <source>%1 do not hear the leader.</source>
+        <translation>%1 hören den Leader nicht.</translation>
+    </message>
+    <message>
+        <source>Nothing else changes.</source>
+        <translation>Sonst ändert sich nichts.</translation>
+    </message>
+    <message>
+        <source>From now on, a new leader begins its term with an empty entry.</source>
+        <translation>Ab jetzt beginnt ein neuer Leader seinen Term mit einem leeren Eintrag.</translation>
+    </message>
+    <message>
+        <source>A new leader no longer begins its term with an empty entry.</source>
+        <translation>Ein neuer Leader beginnt seinen Term nicht mehr mit einem leeren Eintrag.</translation>
+    </message>
+    <message>
+        <source>From now on, a server that hears its leader gives no vote.</source>
+        <translation>Ab jetzt gibt ein Server, der seinen Leader hört, keine Stimme.</translation>
+    </message>
+    <message>
+        <source>From now on, a server also votes while it hears its leader.</source>
+        <translation>Ab jetzt stimmt ein Server auch ab, während er seinen Leader hört.</translation>
+    </message>
+    <message>
+        <source>From now on, a server asks whether it could win before it begins a new term.</source>
+        <translation>Ab jetzt fragt ein Server, ob er gewinnen könnte, bevor er einen neuen Term beginnt.</translation>
+    </message>
+    <message>
+        <source>A server no longer asks whether it could win before it begins a new term.</source>
+        <translation>Ein Server fragt nicht mehr, ob er gewinnen könnte, bevor er einen neuen Term beginnt.</translation>
+    </message>
+    <message>
+        <source>From now on, a leader steps down if it does not hear from a majority.</source>
+        <translation>Ab jetzt tritt ein Leader zurück, wenn er von keiner Mehrheit hört.</translation>
+    </message>
+    <message>
+        <source>A leader no longer steps down if it does not hear from a majority.</source>
+        <translation>Ein Leader tritt nicht mehr zurück, wenn er von keiner Mehrheit hört.</translation>
+    </message>
+    <message>
+        <source>From now on, a leader with a lease answers reads at once.</source>
+        <translation>Ab jetzt beantwortet ein Leader mit Lease Leseanfragen sofort.</translation>
+    </message>
+    <message>
+        <source>Leaders no longer rely on a lease.</source>
+        <translation>Leader verlassen sich nicht mehr auf ein Lease.</translation>
+    </message>
+    <message>
+        <source>From now on, clients number their commands, so that none is executed twice.</source>
+        <translation>Ab jetzt nummerieren Clients ihre Befehle, damit keiner zweimal ausgeführt wird.</translation>
+    </message>
+    <message>
+        <source>Clients no longer number their commands.</source>
+        <translation>Clients nummerieren ihre Befehle nicht mehr.</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2, although it was committed.</source>
+        <translation>%1 löscht %2, obwohl der Eintrag committet war.</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2, although they were committed.</source>
+        <translation>%1 löscht %2, obwohl sie committet waren.</translation>
+    </message>
+    <message>
+        <source>%1 stores it as entry %2, although another entry %2 is committed.</source>
+        <translation>%1 speichert ihn als Eintrag %2, obwohl ein anderer Eintrag %2 committet ist.</translation>
+    </message>
+    <message>
+        <source>Each new attempt raises its term.</source>
+        <translation>Jeder neue Versuch erhöht seinen Term.</translation>
+    </message>
+    <message>
+        <source>%1 does not know that it was removed, and keeps asking for votes.</source>
+        <translation>%1 weiß nicht, dass er entfernt wurde, und bittet weiter um Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 installs a newer snapshot, up to entry %2.</source>
+        <translation>%1 installiert einen neueren Snapshot, bis Eintrag %2.</translation>
+    </message>
+    <message>
+        <source>%1 installs the snapshot up to entry %2, and still lacks what came after it.</source>
+        <translation>%1 installiert den Snapshot bis Eintrag %2, und was danach kam, fehlt ihm noch.</translation>
+    </message>
+    <message>
+        <source>%1 installs the snapshot, and has caught up.</source>
+        <translation>%1 installiert den Snapshot und hat aufgeholt.</translation>
+    </message>
+    <message>
+        <source>%1 has caught up, from a snapshot and the entries after it.</source>
+        <translation>%1 hat aufgeholt, mit einem Snapshot und den Einträgen danach.</translation>
+    </message>
+    <message>
+        <source>Its heartbeats still reach the others.</source>
+        <translation>Seine Heartbeats erreichen die anderen noch.</translation>
+    </message>
+    <message>
+        <source>Answers to entries and heartbeats</source>
+        <translation>Antworten auf Einträge und Heartbeats</translation>
+    </message>
+    <message>
+        <source>The client wanted a local read, so %1 has asked nobody.</source>
+        <translation>Der Client wollte lokal lesen, also hat %1 niemanden gefragt.</translation>
+    </message>
+    <message>
+        <source>After %4 rounds, nobody has won, and %1 asks for votes in term %2.</source>
+        <translation>Nach %4 Runden hat niemand gewonnen, und %1 bittet in Term %2 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>A winner needs %1.</source>
+        <translation>Wer gewinnen will, braucht %1.</translation>
+    </message>
+    <message>
+        <source>That was round %1.</source>
+        <translation>Das war Runde %1.</translation>
+    </message>
+    <message>
+        <source>%1 wins term %2 with the vote of %3, in round %4.</source>
+        <translation>%1 gewinnt Term %2 mit der Stimme von %3, in Runde %4.</translation>
+    </message>
+    <message>
+        <source>%1 wins term %2 with the votes of %3, in round %4.</source>
+        <translation>%1 gewinnt Term %2 mit den Stimmen von %3, in Runde %4.</translation>
     </message>
 </context>
 </TS>

@@ -10618,6 +10618,10 @@ Click to go to the event that wrote it.</source>
         <source>Black screen (B)</source>
         <translation>黑屏（B）</translation>
     </message>
+    <message>
+        <source>Page Down: what happens then</source>
+        <translation>Page Down：接下来会怎样</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::PresentationWindow</name>
@@ -19297,10 +19301,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 在索引 %2 处的条目会被提交吗？</translation>
     </message>
     <message>
-        <source>%1 wins the election, and leads term %3.</source>
-        <translation>%1 赢得选举，成为任期 %3 的领导者。</translation>
-    </message>
-    <message>
         <source>%1 commits index %4.</source>
         <translation>%1 提交索引 %4。</translation>
     </message>
@@ -19481,24 +19481,8 @@ Click to go to the event that wrote it.</source>
         <translation>允许：0 到 %1</translation>
     </message>
     <message>
-        <source>%1 wins term %3 with the vote of %2.</source>
-        <translation>%1 凭 %2 的选票赢得任期 %3。</translation>
-    </message>
-    <message>
-        <source>%1 wins term %3 with the votes of %2.</source>
-        <translation>%1 凭 %2 的选票赢得任期 %3。</translation>
-    </message>
-    <message>
         <source>%1 replaces its conflicting entries by %2&apos;s, up to index %4.</source>
         <translation>%1 用 %2 的条目替换自己冲突的条目，直到索引 %4。</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2 and takes one command.</source>
-        <translation>%1 担任任期 %2 的领导者，接收 1 条命令。</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2 and takes %3 commands.</source>
-        <translation>%1 担任任期 %2 的领导者，接收 %3 条命令。</translation>
     </message>
     <message>
         <source>The leaders from term %1 to term %2 are %3.</source>
@@ -23988,38 +23972,6 @@ Click to go to the event that wrote it.</source>
         <translation>已撤销 %1</translation>
     </message>
     <message>
-        <source>%1 commands</source>
-        <translation>%1 条命令</translation>
-    </message>
-    <message>
-        <source>Committed: %1.</source>
-        <translation>已提交：%1。</translation>
-    </message>
-    <message>
-        <source>Not committed: %1.</source>
-        <translation>未提交：%1。</translation>
-    </message>
-    <message>
-        <source>Lost: %1.</source>
-        <translation>已丢失：%1。</translation>
-    </message>
-    <message>
-        <source>No server leads</source>
-        <translation>没有领导者</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2</source>
-        <translation>%1 是任期 %2 的领导者</translation>
-    </message>
-    <message>
-        <source>%1 and %2 both lead term %3</source>
-        <translation>%1 和 %2 都是任期 %3 的领导者</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2, and %3 still leads term %4</source>
-        <translation>%1 是任期 %2 的领导者，而 %3 仍是任期 %4 的领导者</translation>
-    </message>
-    <message>
         <source>%1 is broken</source>
         <translation>违反了 %1</translation>
     </message>
@@ -25909,10 +25861,6 @@ Click to go to the event that wrote it.</source>
         <translation>秒</translation>
     </message>
     <message>
-        <source>Committed up to index %1.</source>
-        <translation>已提交到索引 %1。</translation>
-    </message>
-    <message>
         <source>a lesson is exported as a page, as slides or as a video</source>
         <translation>课程只能导出为网页、幻灯片或视频</translation>
     </message>
@@ -27798,14 +27746,6 @@ Click to go to the event that wrote it.</source>
         <translation>可能，在修复故障并追上日志之后</translation>
     </message>
     <message>
-        <source>Several candidates in term %1: %2</source>
-        <translation>任期 %1 有多个候选人：%2</translation>
-    </message>
-    <message>
-        <source>The votes can split between them.</source>
-        <translation>选票可能被它们瓜分。</translation>
-    </message>
-    <message>
         <source>committed, unless dashed</source>
         <extracomment>Above log entries, some of which have a dashed outline</extracomment>
         <translation>已提交（虚线除外）</translation>
@@ -28063,18 +28003,6 @@ Click to go to the event that wrote it.</source>
         <translation>条目已接受</translation>
     </message>
     <message>
-        <source>%1 gets votes from %2</source>
-        <translation>%1 得到 %2 的选票</translation>
-    </message>
-    <message>
-        <source>All running servers follow %1</source>
-        <translation>所有运行中的服务器都跟随 %1</translation>
-    </message>
-    <message>
-        <source>Its heartbeats restart their timers.</source>
-        <translation>它的心跳会重置它们的计时器。</translation>
-    </message>
-    <message>
         <source>A crash right after entries were replaced</source>
         <translation>条目刚被替换就崩溃</translation>
     </message>
@@ -28085,10 +28013,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The code fills in this %1 at %2.</source>
         <translation>代码在 %2 填写这条 %1。</translation>
-    </message>
-    <message>
-        <source>With its own vote, it wins as soon as enough of these replies have arrived.</source>
-        <translation>加上自己的一票，只要到达的回复足够多，它就获胜。</translation>
     </message>
     <message>
         <source>%2 gets the vote of %1 with a false request: it gives %3 as its lastLogTerm, but its log ends in term %4.</source>
@@ -28109,14 +28033,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Leader election in Raft</source>
         <translation>Raft 的领导者选举</translation>
-    </message>
-    <message>
-        <source>It does not wait for more replies.</source>
-        <translation>它不再等待其余的答复。</translation>
-    </message>
-    <message>
-        <source>Its heartbeats restart the others&apos; election timers, the grey arcs.</source>
-        <translation>它的心跳会重置其他服务器的选举计时器，即灰色圆弧。</translation>
     </message>
     <message>
         <source>Vote denied</source>
@@ -28166,14 +28082,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>This includes an AppendEntries that gave it its starting log.</source>
         <translation>其中包括一条把初始日志交给它的 AppendEntries。</translation>
-    </message>
-    <message>
-        <source>After its last heartbeats, the election timers run down.</source>
-        <translation>它最后的心跳过后，选举计时器逐渐耗尽。</translation>
-    </message>
-    <message>
-        <source>It has already heard from %1.</source>
-        <translation>它已经收到了 %1 的答复。</translation>
     </message>
     <message>
         <source>Student number:</source>
@@ -28322,6 +28230,1023 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>make it a quotation to keep it private</source>
         <translation>把它写成引用即可保持私密</translation>
+    </message>
+    <message>
+        <source>No server runs.</source>
+        <translation>没有服务器在运行。</translation>
+    </message>
+    <message>
+        <source>No server reaches a majority, so nobody can be elected.</source>
+        <translation>没有服务器能联系到多数派，所以谁也无法当选。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 servers runs, so nobody can be elected.</source>
+        <translation>%2 台服务器中只有 %1 台在运行，所以谁也无法当选。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 servers run, so nobody can be elected.</source>
+        <translation>%2 台服务器中只有 %1 台在运行，所以谁也无法当选。</translation>
+    </message>
+    <message>
+        <source>%1 takes one command.</source>
+        <translation>%1 接受一条命令。</translation>
+    </message>
+    <message>
+        <source>%1 takes %2 commands.</source>
+        <translation>%1 接受 %2 条命令。</translation>
+    </message>
+    <message>
+        <source>A vote</source>
+        <translation>一张选票</translation>
+    </message>
+    <message>
+        <source>A heartbeat</source>
+        <translation>一次心跳</translation>
+    </message>
+    <message>
+        <source>A message</source>
+        <translation>一条消息</translation>
+    </message>
+    <message>
+        <source>A request for a vote</source>
+        <translation>一个投票请求</translation>
+    </message>
+    <message>
+        <source>A part of a snapshot</source>
+        <translation>快照的一部分</translation>
+    </message>
+    <message>
+        <source>A request</source>
+        <translation>一个请求</translation>
+    </message>
+    <message>
+        <source>An answer</source>
+        <translation>一个回复</translation>
+    </message>
+    <message>
+        <source>All messages</source>
+        <translation>所有消息</translation>
+    </message>
+    <message>
+        <source>Entries and heartbeats</source>
+        <translation>条目和心跳</translation>
+    </message>
+    <message>
+        <source>Requests for votes</source>
+        <translation>投票请求</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>Answers to clients</source>
+        <translation>给客户端的回复</translation>
+    </message>
+    <message>
+        <source>Some messages</source>
+        <translation>部分消息</translation>
+    </message>
+    <message>
+        <source>%1 has missed %2.</source>
+        <translation>%1 错过了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 crashes, and its disk forgets what it had last written.</source>
+        <translation>%1 崩溃，它的磁盘丢失了最后写入的内容。</translation>
+    </message>
+    <message>
+        <source>%1 crashes.</source>
+        <translation>%1 崩溃。</translation>
+    </message>
+    <message>
+        <source>%1 runs again.</source>
+        <translation>%1 恢复运行。</translation>
+    </message>
+    <message>
+        <source>The election timer of %1 runs out.</source>
+        <translation>%1 的选举计时器到期。</translation>
+    </message>
+    <message>
+        <source>%1 sends a heartbeat.</source>
+        <translation>%1 发送心跳。</translation>
+    </message>
+    <message>
+        <source>%1 is asked for a snapshot.</source>
+        <translation>%1 被要求生成快照。</translation>
+    </message>
+    <message>
+        <source>The election timers are set to run out together.</source>
+        <translation>选举计时器被设为同时到期。</translation>
+    </message>
+    <message>
+        <source>The election timers are set far apart.</source>
+        <translation>选举计时器的到期时间被拉开。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 jumps.</source>
+        <translation>%1 的时钟跳变。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs slow.</source>
+        <translation>%1 的时钟走得慢。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs fast.</source>
+        <translation>%1 的时钟走得快。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 keeps time again.</source>
+        <translation>%1 的时钟恢复正常。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 works normally again.</source>
+        <translation>%1 的磁盘恢复正常。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 becomes slow.</source>
+        <translation>%1 的磁盘变慢。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is full.</source>
+        <translation>%1 的磁盘已满。</translation>
+    </message>
+    <message>
+        <source>%1 loses all that was on its disk.</source>
+        <translation>%1 丢失了磁盘上的全部内容。</translation>
+    </message>
+    <message>
+        <source>%1 gets the priority %2 in elections.</source>
+        <translation>%1 的选举优先级设为 %2。</translation>
+    </message>
+    <message>
+        <source>The network splits: %1.</source>
+        <translation>网络分区：%1。</translation>
+    </message>
+    <message>
+        <source>%1 no longer get through.</source>
+        <translation>%1无法再送达。</translation>
+    </message>
+    <message>
+        <source>%1 no longer get to %3.</source>
+        <translation>%1无法再送达 %3。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 no longer get through.</source>
+        <translation>%2 发出的%1无法再送达。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 no longer get to %3.</source>
+        <translation>%2 发出的%1无法再送达 %3。</translation>
+    </message>
+    <message>
+        <source>Messages from %1 no longer get to %2.</source>
+        <translation>%1 的消息无法再送达 %2。</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 is healed.</source>
+        <translation>从 %1 到 %2 的链路恢复。</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is healed.</source>
+        <translation>%1 与 %2 之间的链路恢复。</translation>
+    </message>
+    <message>
+        <source>The network heals.</source>
+        <translation>网络恢复。</translation>
+    </message>
+    <message>
+        <source>Fewer messages are blocked.</source>
+        <translation>被拦截的消息变少了。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is made up.</source>
+        <translation>从 %2 到 %3 的%1是伪造的。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is dropped.</source>
+        <translation>从 %2 到 %3 的%1被丢弃。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is delayed.</source>
+        <translation>从 %2 到 %3 的%1被延迟。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is duplicated.</source>
+        <translation>从 %2 到 %3 的%1被复制。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is delivered now.</source>
+        <translation>从 %2 到 %3 的%1被立即送达。</translation>
+    </message>
+    <message>
+        <source>It carries %1.</source>
+        <translation>它携带着 %1。</translation>
+    </message>
+    <message>
+        <source>Messages from %2 to %3 now take %1 ms.</source>
+        <translation>从 %2 到 %3 的消息现在需要 %1 ms。</translation>
+    </message>
+    <message>
+        <source>Election timers now run for %1 ms.</source>
+        <translation>选举计时器现在的时长是 %1 ms。</translation>
+    </message>
+    <message>
+        <source>Messages now take %1 ms.</source>
+        <translation>消息现在需要 %1 ms。</translation>
+    </message>
+    <message>
+        <source>Some messages get lost from now on.</source>
+        <translation>从现在起，部分消息会丢失。</translation>
+    </message>
+    <message>
+        <source>Fewer messages get lost from now on.</source>
+        <translation>从现在起，丢失的消息会变少。</translation>
+    </message>
+    <message>
+        <source>The timers run by themselves now.</source>
+        <translation>计时器现在自动运行。</translation>
+    </message>
+    <message>
+        <source>The timing changes.</source>
+        <translation>时间设置改变了。</translation>
+    </message>
+    <message>
+        <source>The settings of the protocol change.</source>
+        <translation>协议的设置改变了。</translation>
+    </message>
+    <message>
+        <source>The random faults end.</source>
+        <translation>随机故障结束。</translation>
+    </message>
+    <message>
+        <source>Faults happen at random from now on.</source>
+        <translation>从现在起，故障会随机发生。</translation>
+    </message>
+    <message>
+        <source>Clients keep sending commands from now on.</source>
+        <translation>从现在起，客户端不断发送命令。</translation>
+    </message>
+    <message>
+        <source>The clients send no new commands.</source>
+        <translation>客户端不再发送新命令。</translation>
+    </message>
+    <message>
+        <source>The servers keep every rule again.</source>
+        <translation>服务器重新遵守每一条规则。</translation>
+    </message>
+    <message>
+        <source>A client is given %1 to send.</source>
+        <translation>一个客户端要发送 %1。</translation>
+    </message>
+    <message>
+        <source>A client asks %1 for %2.</source>
+        <translation>客户端向 %1 查询 %2。</translation>
+    </message>
+    <message>
+        <source>The leader is asked to transfer its leadership.</source>
+        <translation>领导者被要求转移领导权。</translation>
+    </message>
+    <message>
+        <source>%1 is to join the cluster.</source>
+        <translation>%1 要加入集群。</translation>
+    </message>
+    <message>
+        <source>%1 is to leave the cluster.</source>
+        <translation>%1 要离开集群。</translation>
+    </message>
+    <message>
+        <source>%1 is to become a voter.</source>
+        <translation>%1 要成为投票成员。</translation>
+    </message>
+    <message>
+        <source>The voters are to be %1.</source>
+        <translation>投票成员要改为 %1。</translation>
+    </message>
+    <message>
+        <source>The joint configuration is to end.</source>
+        <translation>联合配置要结束。</translation>
+    </message>
+    <message>
+        <source>Each server has this mistake: “%1”.</source>
+        <translation>每台服务器都有这个错误：“%1”。</translation>
+    </message>
+    <message>
+        <source>This mistake is built into %2: “%1”.</source>
+        <translation>%2 带有这个错误：“%1”。</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because it is transferring its leadership.</source>
+        <translation>%1 拒绝了，因为它正在转移领导权。</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because its disk is full.</source>
+        <translation>%1 拒绝了，因为它的磁盘已满。</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because too many commands are waiting.</source>
+        <translation>%1 拒绝了，因为等待的命令太多。</translation>
+    </message>
+    <message>
+        <source>%1 refuses.</source>
+        <translation>%1 拒绝了。</translation>
+    </message>
+    <message>
+        <source>%1 does not lead, and refuses.</source>
+        <translation>%1 不是领导者，所以拒绝了。</translation>
+    </message>
+    <message>
+        <source>%1 does not lead, and sends the client to %2.</source>
+        <translation>%1 不是领导者，让客户端去找 %2。</translation>
+    </message>
+    <message>
+        <source>%1 cannot answer, because no majority confirms that it still leads.</source>
+        <translation>%1 无法回答，因为没有多数派确认它仍是领导者。</translation>
+    </message>
+    <message>
+        <source>The client that asked %1 for %2 gets no value.</source>
+        <translation>向 %1 查询 %2 的客户端没有得到值。</translation>
+    </message>
+    <message>
+        <source>A client reads %2=%3 from %1.</source>
+        <translation>客户端从 %1 读到 %2=%3。</translation>
+    </message>
+    <message>
+        <source>A client reads from %1 that %2 has no value.</source>
+        <translation>客户端从 %1 读到 %2 没有值。</translation>
+    </message>
+    <message>
+        <source>That is out of date: %1 was already %2 when it asked.</source>
+        <translation>这个结果已过时：它查询时 %1 已经是 %2。</translation>
+    </message>
+    <message>
+        <source>That is out of date.</source>
+        <translation>这个结果已过时。</translation>
+    </message>
+    <message>
+        <source>%1 trusts its lease, and has asked nobody.</source>
+        <translation>%1 相信自己的租约，没有询问其他服务器。</translation>
+    </message>
+    <message>
+        <source>A client has no result yet, and sends its request again.</source>
+        <translation>一个客户端还没有得到结果，于是再次发送请求。</translation>
+    </message>
+    <message>
+        <source>%1 recognises a command by its session, and does not execute it again.</source>
+        <translation>%1 凭会话认出了一条命令，不再重复执行。</translation>
+    </message>
+    <message>
+        <source>%1 lets the read wait until an entry of its own term is committed.</source>
+        <translation>%1 让这次读取等待，直到本任期的一个条目提交。</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2, because the leader&apos;s log has something else there.</source>
+        <translation>%1 删除 %2，因为领导者的日志在该位置是别的内容。</translation>
+    </message>
+    <message>
+        <source>A majority held it, but it was not committed.</source>
+        <translation>多数派曾持有它，但它没有提交。</translation>
+    </message>
+    <message>
+        <source>%1 gets a command, and stores it as %2.</source>
+        <translation>%1 收到一条命令，把它存为%2。</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit that.</source>
+        <translation>%1 无法提交它。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 servers hold %3, but it is from an earlier term.</source>
+        <translation>%2 台服务器中有 %1 台持有 %3，但它来自更早的任期。</translation>
+    </message>
+    <message>
+        <source>%1 can commit it only together with an entry of its own term.</source>
+        <translation>%1 只能把它和本任期的条目一起提交。</translation>
+    </message>
+    <message>
+        <source>The new leader does not hold %1.</source>
+        <translation>新领导者没有 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is committed.</source>
+        <translation>%1 已提交。</translation>
+    </message>
+    <message>
+        <source>%1 are committed.</source>
+        <translation>%1 已提交。</translation>
+    </message>
+    <message>
+        <source>A majority holds an entry of the leader&apos;s own term, and that commits all before it.</source>
+        <translation>多数派持有领导者本任期的一个条目，它之前的条目也随之提交。</translation>
+    </message>
+    <message>
+        <source>That took %1 ms.</source>
+        <translation>这用了 %1 ms。</translation>
+    </message>
+    <message>
+        <source>%1 is lost: a different entry is committed in its place.</source>
+        <translation>%1 丢失了：该位置提交的是另一个条目。</translation>
+    </message>
+    <message>
+        <source>%1 are lost: different entries are committed in their places.</source>
+        <translation>%1 丢失了：这些位置提交的是别的条目。</translation>
+    </message>
+    <message>
+        <source>%1 is lost: no server holds it any more.</source>
+        <translation>%1 丢失了：已没有服务器持有它。</translation>
+    </message>
+    <message>
+        <source>%1 are lost: no server holds them any more.</source>
+        <translation>%1 丢失了：已没有服务器持有它们。</translation>
+    </message>
+    <message>
+        <source>It was never committed, although a majority held it.</source>
+        <translation>虽然多数派曾持有它，但它从未提交。</translation>
+    </message>
+    <message>
+        <source>It was never committed.</source>
+        <translation>它从未提交。</translation>
+    </message>
+    <message>
+        <source>They were never committed.</source>
+        <translation>它们从未提交。</translation>
+    </message>
+    <message>
+        <source>One more command is committed.</source>
+        <translation>又有一条命令提交。</translation>
+    </message>
+    <message>
+        <source>%1 more commands are committed.</source>
+        <translation>又有 %1 条命令提交。</translation>
+    </message>
+    <message>
+        <source>%1 ignores it, because %2 has left and joined again since.</source>
+        <translation>%1 忽略了它，因为 %2 此后离开过又重新加入。</translation>
+    </message>
+    <message>
+        <source>%1 ignores it, because it is of an earlier term.</source>
+        <translation>%1 忽略了它，因为它来自更早的任期。</translation>
+    </message>
+    <message>
+        <source>%1 refuses it, because it is of an earlier term.</source>
+        <translation>%1 拒绝了它，因为它来自更早的任期。</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because it has already given its vote of this term.</source>
+        <translation>%1 拒绝了，因为它在本任期已经投过票。</translation>
+    </message>
+    <message>
+        <source>%1 gives the same vote again.</source>
+        <translation>%1 再次投出同一张票。</translation>
+    </message>
+    <message>
+        <source>%1 has counted that answer already.</source>
+        <translation>%1 已经计入过这个回复。</translation>
+    </message>
+    <message>
+        <source>%1 has these entries already, and deletes nothing.</source>
+        <translation>%1 已经有这些条目，什么也不删除。</translation>
+    </message>
+    <message>
+        <source>%1 refuses the snapshot of %2, whose term is over.</source>
+        <translation>%1 拒绝 %2 的快照，因为后者的任期已经结束。</translation>
+    </message>
+    <message>
+        <source>%1 gets a snapshot that brings nothing new, and keeps its log.</source>
+        <translation>%1 收到一个没有新内容的快照，保留自己的日志。</translation>
+    </message>
+    <message>
+        <source>%1 installs the snapshot, and keeps the entries after it.</source>
+        <translation>%1 安装快照，并保留其后的条目。</translation>
+    </message>
+    <message>
+        <source>%1 waits for a server with a higher priority to ask for votes.</source>
+        <translation>%1 等待优先级更高的服务器先请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 collects what comes while its disk is busy, and writes it in one go.</source>
+        <translation>%1 在磁盘忙时把到来的内容攒起来，再一次写入。</translation>
+    </message>
+    <message>
+        <source>%1 hears that %2 has missed a message, and goes back to one at a time.</source>
+        <translation>%1 得知 %2 错过了一条消息，改回一次只发一条。</translation>
+    </message>
+    <message>
+        <source>%1 refuses entries from %2, because it lacks those before them.</source>
+        <translation>%1 拒绝 %2 的条目，因为它缺少前面的条目。</translation>
+    </message>
+    <message>
+        <source>%1 gets entries that it already has, and changes nothing.</source>
+        <translation>%1 收到已有的条目，不作任何改动。</translation>
+    </message>
+    <message>
+        <source>%1 leads already, so nothing happens.</source>
+        <translation>%1 已经是领导者，所以什么也不会发生。</translation>
+    </message>
+    <message>
+        <source>%1 does not take itself for a voter, so it starts no election.</source>
+        <translation>%1 不认为自己是投票成员，所以不发起选举。</translation>
+    </message>
+    <message>
+        <source>%1 cannot start an election now.</source>
+        <translation>%1 现在无法发起选举。</translation>
+    </message>
+    <message>
+        <source>The delayed message from %2 reaches %1.</source>
+        <translation>%2 那条被延迟的消息到达 %1。</translation>
+    </message>
+    <message>
+        <source>The copy of the message from %2 reaches %1.</source>
+        <translation>%2 那条消息的副本到达 %1。</translation>
+    </message>
+    <message>
+        <source>%1 takes its state and the list of voters from its snapshot.</source>
+        <translation>%1 从快照恢复状态和投票成员名单。</translation>
+    </message>
+    <message>
+        <source>%1 sends entries to the others while its own disk is still writing them.</source>
+        <translation>%1 在自己的磁盘还在写入时，就把条目发给其他服务器。</translation>
+    </message>
+    <message>
+        <source>%1 has not heard from a majority for too long, and steps down.</source>
+        <translation>%1 太久没有收到多数派的消息，于是退位。</translation>
+    </message>
+    <message>
+        <source>%1 is no longer a voter, and steps down.</source>
+        <translation>%1 不再是投票成员，于是退位。</translation>
+    </message>
+    <message>
+        <source>%1 hears of term %2, and steps down.</source>
+        <translation>%1 得知任期 %2，于是退位。</translation>
+    </message>
+    <message>
+        <source>%1 steps down, because its disk is full.</source>
+        <translation>%1 因磁盘已满而退位。</translation>
+    </message>
+    <message>
+        <source>%1 steps down.</source>
+        <translation>%1 退位。</translation>
+    </message>
+    <message>
+        <source>%1 asks whether it could win, and keeps its term meanwhile.</source>
+        <translation>%1 询问自己能否当选，任期暂时不变。</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes in term %2, but cannot win.</source>
+        <translation>%1 在任期 %2 请求投票，但无法获胜。</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes.</source>
+        <translation>%1 请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 asks the others whether it could win an election.</source>
+        <translation>%1 询问其他服务器自己能否赢得选举。</translation>
+    </message>
+    <message>
+        <source>%1 is told to take over, and asks for votes in term %2.</source>
+        <translation>%1 被要求接任，在任期 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes in term %2.</source>
+        <translation>%1 在任期 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 hears from no leader, and asks for votes in term %2.</source>
+        <translation>%1 没有收到领导者的消息，在任期 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes in term %2, too.</source>
+        <translation>%1 也在任期 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>Nobody has won term %3, and %1 asks for votes in term %2.</source>
+        <translation>无人赢得任期 %3，%1 在任期 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>The timer ran out before all answers had arrived.</source>
+        <translation>回复还没有到齐，计时器就到期了。</translation>
+    </message>
+    <message>
+        <source>%1 still leads, and gives %2 no vote.</source>
+        <translation>%1 仍是领导者，不给 %2 投票。</translation>
+    </message>
+    <message>
+        <source>%1 has recently heard from its leader, and gives %2 no vote.</source>
+        <translation>%1 刚收到过领导者的消息，不给 %2 投票。</translation>
+    </message>
+    <message>
+        <source>%1 gets no vote from %2, because its log is less up to date.</source>
+        <translation>%1 得不到 %2 的选票，因为它的日志不够新。</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2.</source>
+        <translation>%1 缺少 %2。</translation>
+    </message>
+    <message>
+        <source>The votes of term %1 split %2 between %3, so nobody has a majority.</source>
+        <translation>任期 %1 的选票在 %3 之间分成 %2，所以谁也没有得到多数。</translation>
+    </message>
+    <message>
+        <source>%1 becomes leader.</source>
+        <translation>%1 成为领导者。</translation>
+    </message>
+    <message>
+        <source>%1 becomes leader in term %2.</source>
+        <translation>%1 成为任期 %2 的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 is paused, and still takes itself for the leader.</source>
+        <translation>%1 已暂停，仍以为自己是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 has not heard of that, and still acts as leader.</source>
+        <translation>%1 还不知道，仍以领导者的身份行事。</translation>
+    </message>
+    <message>
+        <source>%1 gets commands, and stores them as %2.</source>
+        <translation>%1 收到几条命令，把它们存为 %2。</translation>
+    </message>
+    <message>
+        <source>A client sends %2 to %1, and it is committed.</source>
+        <translation>客户端向 %1 发送 %2，随后它被提交。</translation>
+    </message>
+    <message>
+        <source>A client sends %2 to %1, and they are committed.</source>
+        <translation>客户端向 %1 发送 %2，随后它们被提交。</translation>
+    </message>
+    <message>
+        <source>%1 have caught up.</source>
+        <translation>%1 已经追上。</translation>
+    </message>
+    <message>
+        <source>%1 are lost.</source>
+        <translation>%1 丢失了。</translation>
+    </message>
+    <message>
+        <source>%1 takes a snapshot of its state, which stands for its log up to entry %2.</source>
+        <translation>%1 为自己的状态生成快照，用它代替直到条目 %2 的日志。</translation>
+    </message>
+    <message>
+        <source>%1 no longer has the entries that it wants to send to %2, and sends its snapshot.</source>
+        <translation>%1 已经没有要发给 %2 的条目，于是发送快照。</translation>
+    </message>
+    <message>
+        <source>%1 looks for the last entry that it shares with %2, and goes back by whole terms.</source>
+        <translation>%1 寻找与 %2 相同的最后一个条目，按整个任期回退。</translation>
+    </message>
+    <message>
+        <source>%1 looks for the last entry that it shares with %2, and goes back entry by entry.</source>
+        <translation>%1 寻找与 %2 相同的最后一个条目，逐条回退。</translation>
+    </message>
+    <message>
+        <source>%1 has caught up.</source>
+        <translation>%1 已经追上。</translation>
+    </message>
+    <message>
+        <source>%1 has caught up: it got %2.</source>
+        <translation>%1 已经追上：它得到了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 gave up %2.</source>
+        <translation>%1 放弃了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 refuses the change.</source>
+        <translation>%1 拒绝这次变更。</translation>
+    </message>
+    <message>
+        <source>%1 refuses the change, because an earlier one is not finished.</source>
+        <translation>%1 拒绝这次变更，因为之前的变更还没有完成。</translation>
+    </message>
+    <message>
+        <source>%1 refuses the change, because it has not yet committed an entry of its own term.</source>
+        <translation>%1 拒绝这次变更，因为它还没有提交本任期的条目。</translation>
+    </message>
+    <message>
+        <source>%1 refuses the change, because only one voter may change at a time.</source>
+        <translation>%1 拒绝这次变更，因为一次只能变更一个投票成员。</translation>
+    </message>
+    <message>
+        <source>%1 gives up the change, because the new servers do not catch up.</source>
+        <translation>%1 放弃这次变更，因为新服务器追不上。</translation>
+    </message>
+    <message>
+        <source>%1 gives up the transfer, and goes on leading.</source>
+        <translation>%1 放弃转移，继续担任领导者。</translation>
+    </message>
+    <message>
+        <source>%1 deletes a change of members, and goes back to the voters %2.</source>
+        <translation>%1 删除一次成员变更，投票成员恢复为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 begins a joint configuration, with the old voters %2 and the new voters %3.</source>
+        <translation>%1 开始联合配置：旧投票成员是 %2，新投票成员是 %3。</translation>
+    </message>
+    <message>
+        <source>A majority of the old voters and a majority of the new must agree now.</source>
+        <translation>现在旧投票成员的多数派和新投票成员的多数派都必须同意。</translation>
+    </message>
+    <message>
+        <source>%1 ends the joint configuration: only %2 are to vote.</source>
+        <translation>%1 结束联合配置：只有 %2 参与投票。</translation>
+    </message>
+    <message>
+        <source>%1 joins as a learner, which gets the log but has no vote.</source>
+        <translation>%1 作为学习者加入：它接收日志，但没有投票权。</translation>
+    </message>
+    <message>
+        <source>%1 join as learners, which get the log but have no vote.</source>
+        <translation>%1 作为学习者加入：它们接收日志，但没有投票权。</translation>
+    </message>
+    <message>
+        <source>The change takes effect only when it is applied.</source>
+        <translation>变更要到应用时才生效。</translation>
+    </message>
+    <message>
+        <source>The change is committed: %1 is the only voter.</source>
+        <translation>变更已提交：%1 是唯一的投票成员。</translation>
+    </message>
+    <message>
+        <source>The change is committed: %1 are the voters.</source>
+        <translation>变更已提交：投票成员是 %1。</translation>
+    </message>
+    <message>
+        <source> and </source>
+        <extracomment>Between the last two names of a list</extracomment>
+        <translation> 和 </translation>
+    </message>
+    <message>
+        <source> servers</source>
+        <extracomment>After a number above 8</extracomment>
+        <translation> 台服务器</translation>
+    </message>
+    <message>
+        <source>entry </source>
+        <extracomment>Before the index of an entry</extracomment>
+        <translation>条目 </translation>
+    </message>
+    <message>
+        <source>Entry </source>
+        <translation>条目 </translation>
+    </message>
+    <message>
+        <source> commands</source>
+        <extracomment>After a number above 4</extracomment>
+        <translation> 条命令</translation>
+    </message>
+    <message>
+        <source> entries</source>
+        <extracomment>After a number above 4</extracomment>
+        <translation> 个条目</translation>
+    </message>
+    <message>
+        <source>A client sends %2 to %1.</source>
+        <translation>客户端向 %1 发送 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is committed a second time.</source>
+        <translation>%1 第二次被提交。</translation>
+    </message>
+    <message>
+        <source>%1 refuses a message of %2, whose term is over.</source>
+        <translation>%1 拒绝 %2 的消息，因为后者的任期已经结束。</translation>
+    </message>
+    <message>
+        <source>At the start, %1 leads term %2.</source>
+        <translation>开始时，%1 是任期 %2 的领导者。</translation>
+    </message>
+    <message>
+        <source>The servers begin with different logs.</source>
+        <translation>各服务器开始时的日志不同。</translation>
+    </message>
+    <message>
+        <source>%1 is stopped from the start.</source>
+        <translation>%1 从一开始就已停止。</translation>
+    </message>
+    <message>
+        <source>%1 are stopped from the start.</source>
+        <translation>%1 从一开始就已停止。</translation>
+    </message>
+    <message>
+        <source>%1 is broken again.</source>
+        <translation>%1再次被破坏。</translation>
+    </message>
+    <message>
+        <source>%1 is broken.</source>
+        <translation>%1被破坏。</translation>
+    </message>
+    <message>
+        <source>Its election timer begins again, and nobody leads.</source>
+        <translation>它的选举计时器重新开始，目前没有领导者。</translation>
+    </message>
+    <message>
+        <source>%1 breaks a rule here: “%2”.</source>
+        <translation>%1 在这里违反了一条规则：“%2”。</translation>
+    </message>
+    <message>
+        <source>%1 reaches only %2 of %3 servers.</source>
+        <translation>%1 只能联系到 %3 台服务器中的 %2 台。</translation>
+    </message>
+    <message>
+        <source>%1 can count on the answers of only %2 of %3 servers.</source>
+        <translation>%1 只能得到 %3 台服务器中 %2 台的回复。</translation>
+    </message>
+    <message>
+        <source>%1 needs both majorities, but reaches only %2 of the %3 new voters.</source>
+        <translation>%1 需要两个多数派，但只能联系到 %3 个新投票成员中的 %2 个。</translation>
+    </message>
+    <message>
+        <source>%1 needs both majorities, but reaches only %2 of the %3 old voters.</source>
+        <translation>%1 需要两个多数派，但只能联系到 %3 个旧投票成员中的 %2 个。</translation>
+    </message>
+    <message>
+        <source>%1 still leads, but cannot commit.</source>
+        <translation>%1 仍是领导者，但无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 still leads, but cannot commit new commands.</source>
+        <translation>%1 仍是领导者，但无法提交新命令。</translation>
+    </message>
+    <message>
+        <source>%1 still leads, but with only %2 of %3 servers it cannot commit.</source>
+        <translation>%1 仍是领导者，但只靠 %3 台服务器中的 %2 台无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 still leads, but with only %2 of %3 servers it cannot commit new commands.</source>
+        <translation>%1 仍是领导者，但只靠 %3 台服务器中的 %2 台无法提交新命令。</translation>
+    </message>
+    <message>
+        <source>A majority can elect a leader again.</source>
+        <translation>多数派又可以选出领导者了。</translation>
+    </message>
+    <message>
+        <source>The heartbeats stop, and nobody leads.</source>
+        <translation>心跳停止了，现在没有领导者。</translation>
+    </message>
+    <message>
+        <source>The others will hear nothing from their leader.</source>
+        <translation>其他服务器将收不到领导者的消息。</translation>
+    </message>
+    <message>
+        <source>%1 still reaches a majority: %2 of %3 servers.</source>
+        <translation>%1 仍能联系到多数派：%3 台服务器中的 %2 台。</translation>
+    </message>
+    <message>
+        <source>%1 reaches a majority again: %2 of %3 servers.</source>
+        <translation>%1 又能联系到多数派了：%3 台服务器中的 %2 台。</translation>
+    </message>
+    <message>
+        <source>%1 leads.</source>
+        <translation>%1 是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, and %3 is %4.</source>
+        <translation>%1 是任期 %2 的领导者，%3 的值是 %4。</translation>
+    </message>
+    <message>
+        <source>Nobody leads, and the election timers run down.</source>
+        <translation>没有领导者，选举计时器正在倒数。</translation>
+    </message>
+    <message>
+        <source>Nobody leads.</source>
+        <translation>没有领导者。</translation>
+    </message>
+    <message>
+        <source>%1 acts as leader, too.</source>
+        <translation>%1 也以领导者的身份行事。</translation>
+    </message>
+    <message>
+        <source>%1 act as leaders, too.</source>
+        <translation>%1 也以领导者的身份行事。</translation>
+    </message>
+    <message>
+        <source>%1 does not hear the leader.</source>
+        <translation>%1 收不到领导者的消息。</translation>
+    </message>
+    <message>
+        <source>%1 do not hear the leader.</source>
+        <translation>%1 收不到领导者的消息。</translation>
+    </message>
+    <message>
+        <source>Nothing else changes.</source>
+        <translation>其他没有变化。</translation>
+    </message>
+    <message>
+        <source>From now on, a new leader begins its term with an empty entry.</source>
+        <translation>从现在起，新领导者以一个空条目开始任期。</translation>
+    </message>
+    <message>
+        <source>A new leader no longer begins its term with an empty entry.</source>
+        <translation>新领导者不再以空条目开始任期。</translation>
+    </message>
+    <message>
+        <source>From now on, a server that hears its leader gives no vote.</source>
+        <translation>从现在起，能收到领导者消息的服务器不投票。</translation>
+    </message>
+    <message>
+        <source>From now on, a server also votes while it hears its leader.</source>
+        <translation>从现在起，服务器即使能收到领导者的消息也会投票。</translation>
+    </message>
+    <message>
+        <source>From now on, a server asks whether it could win before it begins a new term.</source>
+        <translation>从现在起，服务器在开始新任期之前先询问自己能否当选。</translation>
+    </message>
+    <message>
+        <source>A server no longer asks whether it could win before it begins a new term.</source>
+        <translation>服务器在开始新任期之前不再询问自己能否当选。</translation>
+    </message>
+    <message>
+        <source>From now on, a leader steps down if it does not hear from a majority.</source>
+        <translation>从现在起，领导者收不到多数派的消息就会退位。</translation>
+    </message>
+    <message>
+        <source>A leader no longer steps down if it does not hear from a majority.</source>
+        <translation>领导者收不到多数派的消息时不再退位。</translation>
+    </message>
+    <message>
+        <source>From now on, a leader with a lease answers reads at once.</source>
+        <translation>从现在起，持有租约的领导者立即回答读取。</translation>
+    </message>
+    <message>
+        <source>Leaders no longer rely on a lease.</source>
+        <translation>领导者不再依靠租约。</translation>
+    </message>
+    <message>
+        <source>From now on, clients number their commands, so that none is executed twice.</source>
+        <translation>从现在起，客户端为命令编号，避免重复执行。</translation>
+    </message>
+    <message>
+        <source>Clients no longer number their commands.</source>
+        <translation>客户端不再为命令编号。</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2, although it was committed.</source>
+        <translation>%1 删除了 %2，尽管它已经提交。</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2, although they were committed.</source>
+        <translation>%1 删除了 %2，尽管它们已经提交。</translation>
+    </message>
+    <message>
+        <source>%1 stores it as entry %2, although another entry %2 is committed.</source>
+        <translation>%1 把它存为条目 %2，尽管另一个条目 %2 已经提交。</translation>
+    </message>
+    <message>
+        <source>Each new attempt raises its term.</source>
+        <translation>每尝试一次，它的任期就加一。</translation>
+    </message>
+    <message>
+        <source>%1 does not know that it was removed, and keeps asking for votes.</source>
+        <translation>%1 不知道自己已被移除，仍在不断请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 installs a newer snapshot, up to entry %2.</source>
+        <translation>%1 安装更新的快照，直到条目 %2。</translation>
+    </message>
+    <message>
+        <source>%1 installs the snapshot up to entry %2, and still lacks what came after it.</source>
+        <translation>%1 安装直到条目 %2 的快照，但仍缺少其后的内容。</translation>
+    </message>
+    <message>
+        <source>%1 installs the snapshot, and has caught up.</source>
+        <translation>%1 安装快照，已经追上。</translation>
+    </message>
+    <message>
+        <source>%1 has caught up, from a snapshot and the entries after it.</source>
+        <translation>%1 靠快照和其后的条目追上了。</translation>
+    </message>
+    <message>
+        <source>Its heartbeats still reach the others.</source>
+        <translation>它的心跳仍能到达其他服务器。</translation>
+    </message>
+    <message>
+        <source>Answers to entries and heartbeats</source>
+        <translation>对条目和心跳的回复</translation>
+    </message>
+    <message>
+        <source>The client wanted a local read, so %1 has asked nobody.</source>
+        <translation>客户端要求本地读取，所以 %1 没有询问其他服务器。</translation>
+    </message>
+    <message>
+        <source>After %4 rounds, nobody has won, and %1 asks for votes in term %2.</source>
+        <translation>经过 %4 轮仍无人获胜，%1 在任期 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>A winner needs %1.</source>
+        <translation>获胜需要 %1 票。</translation>
+    </message>
+    <message>
+        <source>That was round %1.</source>
+        <translation>这是第 %1 轮。</translation>
+    </message>
+    <message>
+        <source>%1 wins term %2 with the vote of %3, in round %4.</source>
+        <translation>第 %4 轮中，%1 凭 %3 的选票赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 wins term %2 with the votes of %3, in round %4.</source>
+        <translation>第 %4 轮中，%1 凭 %3 的选票赢得任期 %2。</translation>
     </message>
 </context>
 </TS>

@@ -189,7 +189,7 @@ public:
                                   : "the path of a file, or a name that raftarium find prints");
         }
         if (mode_ == Mode::lesson)
-            return LessonArguments{files.front(), given_.run.output == Output::json};
+            return LessonArguments{files.front(), given_.run.printed.output == Output::json};
         if (mode_ == Mode::exporting)
             return exported(files);
         if (mode_ == Mode::explore)
@@ -199,6 +199,10 @@ public:
             return tl::unexpected(cluster.error());
         if (mode_ == Mode::window)
             return WindowArguments{std::move(*cluster), files, arguments.size() == 1};
+        for (const char* name : {"state", "client-history", "quiet"}) {
+            if (has("story") && has(name))
+                return refuse(dashed(name), "this cannot be given with --story", "--story, --story --json");
+        }
         given_.run.configuration = std::move(*cluster);
         given_.run.file = files.value(0);
         return given_.run;
@@ -233,7 +237,7 @@ private:
         if (mode_ == Mode::test)
             return checkReport(given_.check.junit, parser_.positionalArguments()).map([&]() -> Command {
                 return TestArguments{program,
-                                     given_.run.output == Output::json,
+                                     given_.run.printed.output == Output::json,
                                      given_.check.junit,
                                      given_.minutes,
                                      given_.part,
@@ -249,7 +253,7 @@ private:
         if (auto taken = takeOptions(true); !taken)
             return tl::unexpected(taken.error());
         given_.check.files = files;
-        given_.check.asJson = given_.run.output == Output::json;
+        given_.check.asJson = given_.run.printed.output == Output::json;
         const CheckArguments& check = given_.check;
         for (const auto& [option, isGiven] :
              {std::pair("--json", check.asJson), std::pair("--junit", !check.junit.isEmpty()),
@@ -265,7 +269,7 @@ private:
         if (!files.empty())
             return refuse(quoted(files.front()), "exercises reads no file", "-o OUT, --key OUT");
         return takeOptions(false).map([this]() -> Command {
-            given_.exercises.asJson = given_.run.output == Output::json;
+            given_.exercises.asJson = given_.run.printed.output == Output::json;
             given_.exercises.hasEdition = has("edition");
             given_.exercises.hasSeed = has("seed");
             return given_.exercises;
@@ -276,7 +280,7 @@ private:
         if (words.empty())
             return refuse("find", "no words are given", "find WORDS...");
         return takeOptions(false).map([&]() -> Command {
-            return FindArguments{words.join(u' '), given_.run.output == Output::json, given_.exported.language};
+            return FindArguments{words.join(u' '), given_.run.printed.output == Output::json, given_.exported.language};
         });
     }
 
@@ -317,7 +321,7 @@ private:
             return refuse("--at", "only a file has a run to start in", "explore FILE --at K");
         explore.file = file;
         explore.defects = given_.defects;
-        explore.asJson = given_.run.output == Output::json;
+        explore.asJson = given_.run.printed.output == Output::json;
         raft::ClusterConfiguration& cluster = explore.configuration;
         cluster = raft::explore::setupFor(given_.defects).cluster;
         if (has("n")) {

@@ -231,14 +231,18 @@ static std::vector<Option> runOptions(Given& to) {
         {kRun, "check", "",
          "checks after every event that the five properties of the paper's Figure 3 hold, and that what the clients "
          "saw is linearizable; if not, names the property, the event and the servers, with exit status 1",
-         chosen(to.run.check, true)},
+         chosen(to.run.printed.check, true)},
+        {kRun, "story", "",
+         "tells what happened in plain words, one step on a line, in place of the events; also with --json",
+         chosen(to.run.printed.story, true)},
         {kLimit, "until", "TIME", "until this logical time", time},
         {kLimit, "until-event", "K", "until K events have happened", whole(to.run.untilEvent, 0, raft::kMaximumSeed)},
-        {kOutput, "json", "", "one JSON object per event, each on a line", chosen(to.run.output, Output::json)},
-        {kOutput, "state", "", "only the final state, as one JSON object", chosen(to.run.output, Output::state)},
+        {kOutput, "json", "", "one JSON object per event, each on a line", chosen(to.run.printed.output, Output::json)},
+        {kOutput, "state", "", "only the final state, as one JSON object",
+         chosen(to.run.printed.output, Output::state)},
         {kOutput, "client-history", "", "each client request and its outcome on a line, and a summary",
-         chosen(to.run.output, Output::clients)},
-        {kOutput, "quiet", "", "only the summary", chosen(to.run.output, Output::summary)},
+         chosen(to.run.printed.output, Output::clients)},
+        {kOutput, "quiet", "", "only the summary", chosen(to.run.printed.output, Output::summary)},
     };
 }
 

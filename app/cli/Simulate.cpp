@@ -5,6 +5,7 @@
 #include "app/cli/ScenarioInput.h"
 #include "raftcore/check/Safety.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
+#include "widgets/page/RunView.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -114,7 +115,7 @@ int simulateFile(const SimulateArguments& arguments) {
     const std::string branch = arguments.branch.empty() ? scenario->branches.front().name : arguments.branch;
     raft::Timeline timeline(scenario->cluster);
     const Ending ending = endingOf(arguments, {});
-    raft::PrintedRun simulation(arguments.output, arguments.check, scenario->cluster, ending);
+    raft::PrintedRun simulation(arguments.printed, scenario->cluster, ending);
     simulation.follow(timeline, sharedEvents(*scenario, branch));
     // Stop computing once past the limit.
     bool isOver = false;
@@ -128,6 +129,13 @@ int simulateFile(const SimulateArguments& arguments) {
     // Without a limit the run ends with its last action. Problems after the limit do not count.
     if (isOver || end.events > ending.events || end.time > ending.time)
         result = {};
+    // A story goes on to the outcome that the file's author saw: the last bookmark, or the moment that was saved.
+    if (arguments.printed.story && ending.isEndless()) {
+        const auto saved = scene::readMoment(scenario->view, timeline);
+        const raft::EventIndex seen = saved && saved->branch == end.branch ? saved->events : 0;
+        simulation.endAfter(
+            std::max(timeline.history().known(), std::min(seen, raft::maximumEvents(scenario->cluster))));
+    }
     simulation.continueFrom(timeline, !result.isWhole);
     return finish(arguments, simulation, result);
 }
@@ -137,7 +145,7 @@ int simulateFile(const SimulateArguments& arguments) {
 int simulate(const SimulateArguments& arguments) {
     if (!arguments.file.isEmpty())
         return simulateFile(arguments);
-    raft::PrintedRun simulation(arguments.output, arguments.check, arguments.configuration,
+    raft::PrintedRun simulation(arguments.printed, arguments.configuration,
                                 endingOf(arguments, {Ending::kEndless, kDefaultRun}));
     simulation.run();
     return finish(arguments, simulation, {});

@@ -25,9 +25,7 @@ struct SimulateArguments {
     std::optional<raft::Time> untilTime;
     /// Run this many events.
     std::optional<raft::EventIndex> untilEvent;
-    Output output = Output::text;
-    /// Check the properties of Figure 3 after every event.
-    bool check = false;
+    raft::PrintedRun::Settings printed;
 };
 
 /// How long a cluster without a file runs by default, in microseconds.

@@ -6,7 +6,7 @@
 #include "raftcore/history/scenario/Recording.h"
 #include "raftcore/lesson/LectureEdits.h"
 #include "widgets/controls/Handlers.h"
-#include "widgets/export/VideoPlanning.h"
+#include "widgets/export/ExportSteps.h"
 
 #include <QJsonDocument>
 #include <QMenu>
@@ -72,7 +72,7 @@ void LectureCommands::fill(QMenu& menu) {
 }
 
 /// Page Down needs places to stop at. A run without bookmarks gets those that its video would name.
-static void addKeyMoments(raft::Scenario& run, raft::EventIndex shown) {
+static void addStorySteps(raft::Scenario& run, raft::EventIndex shown) {
     const auto isOnMain = [&run](const raft::ScenarioBookmark& each) {
         return each.branch == run.branches.front().name;
     };
@@ -82,19 +82,19 @@ static void addKeyMoments(raft::Scenario& run, raft::EventIndex shown) {
     settings.to = ExportPlace{shown, 0};
     const auto always = [](double /*share*/) { return true; };
     const auto moments = ExportSource::make(run, settings, always).and_then([&](const auto& source) {
-        return keyMomentsOf(*source, settings, always);
+        return exportedSteps(*source, always);
     });
-    for (const KeyMoment& each : moments.value_or(std::vector<KeyMoment>()))
+    for (const ExportedStep& each : moments.value_or(std::vector<ExportedStep>()))
         run.bookmarks.push_back({run.branches.front().name, each.moment.events, each.text});
 }
 
-/// Gives a run without bookmarks those of the present branch. If none follows its last action, key moments do.
+/// Gives a run without bookmarks those of the present branch. If none follows its last action, the story's steps do.
 static void keepCaptions(const raft::Timeline& timeline, raft::Scenario& run) {
     const auto captions = timeline.tree().captions();
     const auto& actions = timeline.history().actions();
     const raft::EventIndex last = captions.empty() ? 0 : captions.back()->events;
     if (!actions.empty() && actions.back().event >= last)
-        addKeyMoments(run, timeline.history().known());
+        addStorySteps(run, timeline.history().known());
     std::erase_if(run.bookmarks, [last](const raft::ScenarioBookmark& each) { return each.event <= last; });
     for (const raft::Bookmark* each : captions)
         run.bookmarks.push_back({run.branches.front().name, each->events, each->caption, {}, each->until, each->notes});
@@ -138,7 +138,7 @@ void LectureCommands::addShown() {
         example = exampleOfBranch(std::move(example), timeline);
     else if (document_.path().isEmpty())
         document_.markDiscarded();
-    addKeyMoments(example.run, timeline.history().actions().empty() ? session_.events() : timeline.history().known());
+    addStorySteps(example.run, timeline.history().actions().empty() ? session_.events() : timeline.history().known());
     const raft::EventIndex events = session_.events();
     add(std::move(example));
     // From here on, captions and actions belong to the example.

@@ -340,6 +340,8 @@ void PresentationCommands::setPresentsLogs(bool presents) {
 QString PresentationCommands::nextWords() const {
     if (lessons_.guide() != nullptr)
         return {};
+    if (lecture_.hasOutcomeAhead())
+        return tr("Page Down: what happens then");
     if (lecture_.shown())
         return lecture_.isWhatIf() ? tr("Page Down: back to the lecture") : QString();
     if (session_.isExcursion())

@@ -25,7 +25,9 @@ LecturePlayer::LecturePlayer(LectureDocument& lecture, Document& document, Sessi
     , lessons_(lessons) {
     connect(&lecture, &LectureDocument::changesWanted, this, &LecturePlayer::storeShownRun);
     connect(&session, &Session::momentChanged, this, &LecturePlayer::followMoment);
-    connect(&session, &Session::forked, this, &LecturePlayer::startWhatIf);
+    connect(&session, &Session::forked, this, &LecturePlayer::startTimers);
+    connect(&session, &Session::structureChanged, this, &LecturePlayer::followAction);
+    connect(&player, &Player::stateChanged, this, &LecturePlayer::followMoment);
     connect(&document, &Document::closing, this, [this] {
         storeShownRun();
         release();
@@ -63,7 +65,8 @@ void LecturePlayer::release() {
     document_.markDiscarded();
     session_.setKeepsMain(lessons_.guide() != nullptr);
     screens_ = {};
-    leaving_.reset();
+    whatIf_.reset();
+    isOnWay_ = false;
     view_.setSteps({});
     if (!lessons_.guide()) {
         view_.setLesson({});
@@ -139,7 +142,7 @@ void LecturePlayer::setPresenting(bool isPresenting) {
         editor_->setLocked(isPresenting);
     if (shown()->hasProblem() && !screens_.all.empty())
         return findScreens();
-    announced_ = {kLastScreen, false, false, 0};
+    announced_ = {kLastScreen, false, false, 0, {}, false};
     followMoment();
 }
 
@@ -189,7 +192,7 @@ void LecturePlayer::open(const raft::Example& example, const raft::LessonPositio
     }
     document_.setExample(true);
     at_ = 0;
-    leaving_.reset();
+    isOnWay_ = false;
     slide_.reset();
     if (!isLesson) {
         findScreens();
@@ -212,7 +215,7 @@ void LecturePlayer::findScreens() {
     screens_ =
         raft::screensOf(*shown(), session_.timeline(), isPresenting_ ? raft::Misfits::leftOut : raft::Misfits::kept);
     at_ = std::min(at_, screens_.all.size() - 1);
-    leaving_.reset();
+    isOnWay_ = false;
     const raft::Screen& first = screens_.all.front();
     if (first.kind != raft::Screen::Kind::text)
         slide_.reset();
@@ -228,7 +231,7 @@ void LecturePlayer::findScreens() {
         session_.seek(end);
         session_.go(now);
     }
-    announced_ = {kLastScreen, false, false, 0};
+    announced_ = {kLastScreen, false, false, 0, {}, false};
     followMoment();
 }
 
@@ -247,7 +250,7 @@ bool LecturePlayer::isAt(const raft::Screen& screen) const {
 }
 
 bool LecturePlayer::isComing() const {
-    return leaving_ && session_.timeline().branch() == screens_.all[at_].moment.branch &&
+    return isOnWay_ && session_.timeline().branch() == screens_.all[at_].moment.branch &&
            session_.events() < screens_.all[at_].moment.events;
 }
 
@@ -274,9 +277,9 @@ void LecturePlayer::followMoment() {
     if (screens_.all.empty() || isMoving_)
         return;
     if (!isComing())
-        leaving_.reset();
+        isOnWay_ = false;
     // Whoever steps or drags through the run goes on from there.
-    if (!leaving_ && !screen() && !isWhatIf()) {
+    if (!isOnWay_ && !screen() && !isWhatIf()) {
         for (std::size_t i = 0; i < screens_.all.size(); ++i) {
             const raft::Moment& moment = screens_.all[i].moment;
             const bool isPassed = moment.events <= session_.events() && session_.timeline().tree().has(moment.branch) &&
@@ -285,7 +288,8 @@ void LecturePlayer::followMoment() {
                 at_ = i;
         }
     }
-    const std::tuple now(at_, screen() != nullptr, leaving_.has_value(), session_.timeline().branch());
+    const std::tuple now(at_, screen() != nullptr, isOnWay_, session_.timeline().branch(),
+                         whatIf_ && whatIf_->isValid() ? whatIf_->text() : raft::Text(), hasOutcomeAhead());
     if (std::exchange(announced_, now) == now)
         return;
     scene::LessonView look = scene::screenView(screens_, screens_.all[at_], session_.cluster());
@@ -300,7 +304,7 @@ void LecturePlayer::followMoment() {
 }
 
 /// Many examples have timers that wait to be triggered, but a class wants to see what would happen.
-void LecturePlayer::startWhatIf() {
+void LecturePlayer::startTimers() {
     if (!shown() || !isPresenting_)
         return;
     const raft::Timing& timing = session_.cluster().timing();
@@ -309,21 +313,26 @@ void LecturePlayer::startWhatIf() {
         running.electionTimers = running.heartbeats = raft::TimerMode::automatic;
         session_.continueEdit([&running](raft::Timeline& run) { static_cast<void>(run.act(running)); });
     }
-    player_.play();
+}
+
+/// After each action the run waits, so that the class can guess what will happen.
+void LecturePlayer::followAction() {
+    const raft::EventIndex events = session_.events();
+    if (!isPresenting_ || !isWhatIf() || lessons_.guide() || events == 0 ||
+        !session_.timeline().history().actionAt(events - 1))
+        return;
+    player_.pause();
+    whatIf_.emplace(session_, player_);
+    followMoment();
 }
 
 scene::SlideText LecturePlayer::text() const {
     if (screen())
         return scene::screenText(screens_, *screen(), pictureWords());
-    if (!leaving_)
-        return {};
-    // The class still knows what to look for, but sees that the text is no longer about the stage.
-    scene::SlideText text = scene::screenText(screens_, screens_.all[*leaving_], pictureWords());
-    for (scene::SlideParagraph& paragraph : text) {
-        if (screens_.all[at_].kind != raft::Screen::Kind::answer)
-            paragraph.style = scene::SlideParagraph::Style::quiet;
-    }
-    return text;
+    if (isOnWay_)
+        return scene::textOnWayTo(screens_, screens_.all[at_], pictureWords());
+    const raft::Text told = whatIf_ && whatIf_->isValid() ? whatIf_->text() : raft::Text();
+    return told.empty() ? scene::SlideText() : scene::captionText(pictureWords().say(told));
 }
 
 std::shared_ptr<const TextSlidePainter> LecturePlayer::slide() const {
@@ -342,7 +351,7 @@ std::string LecturePlayer::notes() const {
 std::optional<std::pair<int, std::size_t>> LecturePlayer::following() const {
     if (title_ && !isWhatIf())
         return std::pair(position_, std::size_t{0});
-    const std::size_t screen = leaving_ || isWhatIf() ? at_ : at_ + 1;
+    const std::size_t screen = isOnWay_ || isWhatIf() ? at_ : at_ + 1;
     if (screen < screens_.all.size())
         return std::pair(position_, screen);
     return position_ + 1 < lecture_.count() ? std::optional(std::pair(position_ + 1, std::size_t{0})) : std::nullopt;
@@ -350,7 +359,7 @@ std::optional<std::pair<int, std::size_t>> LecturePlayer::following() const {
 
 void LecturePlayer::goTo(std::size_t screen) {
     player_.pause();
-    leaving_.reset();
+    isOnWay_ = false;
     at_ = std::min(screen, screens_.all.size() - 1);
     view_.select({});
     session_.go(screens_.all[at_].moment);
@@ -372,7 +381,8 @@ void LecturePlayer::playTo(std::size_t screen) {
             : std::min(session_.events(), timeline.history().sharedWith(timeline.history(goal.branch)));
     if (!isPresenting_ || view_.options().reducedMotion || from >= goal.events)
         return goTo(screen);
-    leaving_ = std::exchange(at_, screen);
+    at_ = screen;
+    isOnWay_ = true;
     view_.select({});
     if (goal.branch != timeline.branch())
         session_.go({goal.branch, from, 0});
@@ -398,6 +408,8 @@ void LecturePlayer::next() {
     }
     if (screens_.all.empty())
         return comeBack();
+    if (isPresenting_ && hasOutcomeAhead())
+        return whatIf_->next(!view_.options().reducedMotion);
     const raft::Moment& left = screens_.all[at_].moment;
     const bool isPast = session_.timeline().branch() == left.branch && session_.events() >= left.events;
     if (!isPast)
@@ -416,8 +428,10 @@ void LecturePlayer::back() {
         return lessons_.back();
     if (guide && guide->at() > 0)
         return show(position_, {guide->at() - 1});
+    if (isPresenting_ && whatIf_ && whatIf_->isValid() && whatIf_->back())
+        return;
     if (!screens_.all.empty() && (at_ > 0 || !screen()))
-        return goTo(screen() || leaving_ ? at_ - 1 : at_);
+        return goTo(screen() || isOnWay_ ? at_ - 1 : at_);
     showNeighbour(-1);
 }
 

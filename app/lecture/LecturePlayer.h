@@ -4,6 +4,7 @@
 /// Goes through a lecture.
 
 #include "app/lecture/ExampleEditor.h"
+#include "app/lecture/WhatIf.h"
 #include "widgets/lessons/LessonPlayer.h"
 #include "widgets/paint/TextSlidePainter.h"
 #include "widgets/scene/panels/SlideText.h"
@@ -40,6 +41,8 @@ public:
     /// Null while the stage shows any other moment.
     [[nodiscard]] const raft::Screen* screen() const;
     [[nodiscard]] bool isWhatIf() const;
+    /// True in a what-if while `next` still plays to an outcome.
+    [[nodiscard]] bool hasOutcomeAhead() const { return whatIf_ && whatIf_->isValid() && whatIf_->hasNext(); }
     /// What the class reads beside the stage; empty if the run's own sentence is to be shown.
     [[nodiscard]] scene::SlideText text() const;
     /// Null unless a text slide is shown.
@@ -62,7 +65,8 @@ public:
     void showTitle();
     /// Shows the last example again, where it was left. There must be one.
     void comeBack();
-    /// These need an example that is shown. From a what-if, `next` and `back` first return to where it began.
+    /// These need an example that is shown. In a what-if, `next` and `back` go through its outcomes, and then return to
+    /// where it began.
     void goTo(std::size_t screen);
     void goToEndOf(raft::BranchId branch);
     void next();
@@ -85,7 +89,8 @@ private:
     void followLesson();
     void followMoment();
     void followTexts();
-    void startWhatIf();
+    void startTimers();
+    void followAction();
     void playTo(std::size_t screen);
     void showNeighbour(int step);
     [[nodiscard]] bool isAt(const raft::Screen& screen) const;
@@ -103,8 +108,9 @@ private:
     std::unique_ptr<ExampleEditor> editor_;
     raft::Screens screens_;
     std::size_t at_ = 0;
-    /// The screen from which the run plays to `at_`.
-    std::optional<std::size_t> leaving_;
+    /// True while the run plays to `at_`.
+    bool isOnWay_ = false;
+    std::optional<WhatIf> whatIf_;
     /// The text slide among the screens, if there is one.
     std::shared_ptr<const TextSlidePainter> slide_;
     raft::LessonPosition leftStep_;
@@ -114,7 +120,7 @@ private:
     /// True while this object itself moves the run.
     bool isMoving_ = false;
     /// What `screenChanged` was last sent for.
-    std::tuple<std::size_t, bool, bool, raft::BranchId> announced_;
+    std::tuple<std::size_t, bool, bool, raft::BranchId, raft::Text, bool> announced_;
 };
 
 } // namespace raftarium

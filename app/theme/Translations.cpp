@@ -48,10 +48,13 @@ void setLanguage(const QString& language) {
     QCoreApplication* application = QCoreApplication::instance();
     QLocale::setDefault(localeOf(language));
     Language::setForProgram(std::make_shared<const Language>(QLocale()));
-    if (!application->findChild<QTranslator*>(QString(), Qt::FindDirectChildrenOnly))
+    if (!application->findChild<QTranslator*>(QString(), Qt::FindDirectChildrenOnly)) {
         QCoreApplication::installTranslator(new ThreadTranslator(application));
-    else
-        QCoreApplication::postEvent(application, new QEvent(QEvent::LanguageChange));
+        return;
+    }
+    // Sent at once, as Qt does. Otherwise a window that is made next would be built twice.
+    QEvent change(QEvent::LanguageChange);
+    QCoreApplication::sendEvent(application, &change);
 }
 
 bool setLegibleLanguage(const QString& language) {

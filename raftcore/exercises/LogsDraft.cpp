@@ -104,9 +104,9 @@ std::optional<Text> pastOfLogs(const LogTable& logs) {
         ServerSet voters = History{held}.votersOf(plan.leader - 1).intersection(plan.electorate);
         voters.insert(plan.leader);
         own.resize(own.size() + plan.commands, plan.term);
-        explore::addSentences(
-            past, {QT_TRANSLATE_NOOP("text", "S%1 wins term %2 with the votes of %4, and ends it with the log %3."),
-                   {number(plan.leader), number(plan.term), listOf(own, " "), namesOf(voters)}});
+        addSentences(past,
+                     {QT_TRANSLATE_NOOP("text", "S%1 wins term %2 with the votes of %4, and ends it with the log %3."),
+                      {number(plan.leader), number(plan.term), listOf(own, " "), namesOf(voters)}});
         std::map<Index, ServerSet> followers;
         for (std::size_t row = 0; row < logs.size(); ++row) {
             if (plan.lengths[row] == 0 || plan.lengths[row] > own.size())
@@ -115,8 +115,8 @@ std::optional<Text> pastOfLogs(const LogTable& logs) {
             followers[plan.lengths[row]].insert(serverOfRow(row));
         }
         for (const auto& [length, servers] : followers)
-            explore::addSentences(past, {QT_TRANSLATE_NOOP("text", "That log reaches %1 up to index %2."),
-                                         {namesOf(servers), number(length)}});
+            addSentences(past, {QT_TRANSLATE_NOOP("text", "That log reaches %1 up to index %2."),
+                                {namesOf(servers), number(length)}});
     }
     return held == logs ? std::optional(past) : std::nullopt;
 }

@@ -48,7 +48,7 @@ Text Practice::status() const {
     }
     Text text =
         isRight() ? QT_TRANSLATE_NOOP("text", "✓ Right.") : QT_TRANSLATE_NOOP("text", "✗ Not quite. The answer:");
-    explore::addSentences(text, wordsOf(exercise_.answer, exercise_));
+    addSentences(text, wordsOf(exercise_.answer, exercise_));
     return text;
 }
 

@@ -88,7 +88,7 @@ Expected<Scenario> proofOfLogs(const Exercise& exercise, const Text::Wording& wo
         Text& last = reply.witness.own().captions.back().text;
         last = {QT_TRANSLATE_NOOP("text", "Raft gets this far, but not to the log %2 on S%1."),
                 {number(row.server), listOf(row.terms, " ")}};
-        explore::addSentences(last, exercise.reason);
+        addSentences(last, exercise.reason);
     }
     return explore::recordingOf(reply.cluster, *reply.witness, wording);
 }
@@ -121,7 +121,7 @@ Expected<Scenario> proofOf(const Exercise& exercise, const Answer& given, const 
                                               : proofOfReply(exercise, run);
     if (kind != Kind::reply) {
         for (const Text& more : {Text(QT_TRANSLATE_NOOP("text", "Answer:")), wordsOf(exercise.answer, exercise)})
-            explore::addSentences(witness.captions.back().text, more);
+            addSentences(witness.captions.back().text, more);
     }
     return explore::recordingOf(start, witness, wording).map(asked);
 }

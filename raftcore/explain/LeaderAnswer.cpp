@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/explain/Majorities.h"
 #include "raftcore/explain/Questions.h"
 #include "raftcore/explain/Reach.h"
 
@@ -138,7 +139,8 @@ Diagnosis campaignAnswer(const Cluster& cluster, const ServerState& candidate) {
     const ServerSet away = explaining::addObstacles(cluster, candidate.id, silent,
                                                     asksFirst ? MessageKind::preVote : MessageKind::requestVote, text);
     silent = silent.without(away);
-    if (!silent.empty()) {
+    // Waiting does not help a candidate that cannot win.
+    if (!silent.empty() && candidate.configuration.isMajority(candidate.votesGranted.united(silent))) {
         text.next.push_back({silent.size() == 1 ? QT_TRANSLATE_NOOP("text", "%1's answer has not arrived.")
                                                 : QT_TRANSLATE_NOOP("text", "The answers of %1 have not arrived."),
                              {explaining::namesOf(silent, cluster)}});
@@ -259,9 +261,12 @@ Diagnosis followerAnswer(const Cluster& cluster, const Host& host) {
 Diagnosis whyNobodyLeads(const Cluster& cluster) {
     if (const ServerId leader = cluster.leader())
         return {leadershipText(cluster, cluster.server(leader)), Rule::candidates2, Outlook::reached};
-    if (const Host* candidate = bestCandidate(cluster))
-        return campaignAnswer(cluster, candidate->server.state());
-    return silenceAnswer(cluster);
+    const Host* candidate = bestCandidate(cluster);
+    Diagnosis answer = candidate ? campaignAnswer(cluster, candidate->server.state()) : silenceAnswer(cluster);
+    if (!cluster.hasGuests() && explaining::followsEveryRule(cluster) && nextCandidate(cluster) &&
+        !explaining::mayElect(cluster))
+        addSentences(answer.text, std::exchange(answer.text, explaining::noElectionText(cluster)));
+    return answer;
 }
 
 Diagnosis whyNotCampaigning(const Cluster& cluster, ServerId server) {

@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-raftarium_library(raftcore_explore PRECOMPILED core_headers LINKS raftcore_explain raftcore_lesson)
+raftarium_library(raftcore_explore PRECOMPILED core_headers LINKS raftcore_story raftcore_lesson)

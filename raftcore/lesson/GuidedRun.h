@@ -18,7 +18,7 @@ struct Tempo {
     double slower = 1;
 };
 
-/// From one step of a lecture to the next. Like a move in a video's story, it takes a few seconds at most.
+/// From one step of a lecture to the next. Like a move between two texts of a video, it takes a few seconds at most.
 inline constexpr Tempo kPresented{6};
 
 /// The view of a run that a lesson controls.

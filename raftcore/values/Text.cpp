@@ -76,6 +76,16 @@ static std::string spoken(const std::string& value, const Text::Wording& wording
     return out + value.substr(done);
 }
 
+void addSentences(Text& text, Text more) {
+    if (text.empty()) {
+        text = std::move(more);
+    } else if (!more.empty()) {
+        const std::vector<Text> later = std::exchange(more.next, {});
+        text.next.push_back(std::move(more));
+        text.next.insert(text.next.end(), later.begin(), later.end());
+    }
+}
+
 std::string Text::english() const {
     return in([](const std::string& text) { return text; });
 }
@@ -97,6 +107,10 @@ std::string Text::in(const Wording& wording) const {
     std::string out = filled(first, arguments);
     for (const Text& each : next) {
         std::string words = wording(each.source);
+        if (each.source == kFullStop && each.arguments.empty()) {
+            out = fillPlaces(words, {out});
+            continue;
+        }
         const std::string own = subjectOf(words, each);
         const bool isSame = !own.empty() && own == subject;
         subject = own;

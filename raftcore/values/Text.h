@@ -50,6 +50,11 @@ struct Text {
     [[nodiscard]] std::string in(const Wording& wording) const;
 };
 
+/// Appends the sentences of `more`. Either can be empty.
+void addSentences(Text& text, Text more);
+/// As one of `Text::next`, this ends the sentence before it, which has no full stop of its own.
+inline constexpr const char* kFullStop = QT_TRANSLATE_NOOP("text", "%1.");
+
 /// Words within an argument that are to be translated themselves, such as "a no-op"; a template without placeholders.
 std::string asWords(const char* source);
 /// A decimal number within an argument: the point in "12.5" is a comma in other languages.

@@ -30,7 +30,7 @@ class StepPictures::Cells : public QAbstractListModel {
 public:
     using QAbstractListModel::QAbstractListModel;
 
-    struct Story {
+    struct Contents {
         StepMoments moments{};
         /// By scene: "7" or "6–9", and the caption.
         QStringList numbers{};
@@ -41,16 +41,16 @@ public:
         QString closingText{};
     };
 
-    [[nodiscard]] const Story& story() const { return story_; }
-    [[nodiscard]] int scenes() const { return static_cast<int>(story_.texts.size()); }
-    void change(const std::function<void(Story&)>& edit) {
+    [[nodiscard]] const Contents& contents() const { return contents_; }
+    [[nodiscard]] int scenes() const { return static_cast<int>(contents_.texts.size()); }
+    void change(const std::function<void(Contents&)>& edit) {
         beginResetModel();
-        edit(story_);
+        edit(contents_);
         endResetModel();
     }
 
     [[nodiscard]] int rowCount(const QModelIndex& parent) const override {
-        return parent.isValid() ? 0 : scenes() + (story_.closingTitle.isEmpty() ? 0 : 1);
+        return parent.isValid() ? 0 : scenes() + (contents_.closingTitle.isEmpty() ? 0 : 1);
     }
     [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override {
         const int cell = index.row();
@@ -58,8 +58,8 @@ public:
             return describe(cell);
         if (role != Qt::DisplayRole && role != Qt::AccessibleTextRole)
             return {};
-        return cell < scenes() ? labelled(story_.numbers[cell], story_.texts[cell])
-                               : labelled(story_.closingTitle, story_.closingText);
+        return cell < scenes() ? labelled(contents_.numbers[cell], contents_.texts[cell])
+                               : labelled(contents_.closingTitle, contents_.closingText);
     }
 
     /// Chooses the size of the cards for a grid of this width; it includes their gaps.
@@ -67,16 +67,16 @@ public:
         theme_ = applicationTheme();
         scale_ = applicationTextScale();
         const scene::Size least =
-            story_.look == Look::stage ? smallStageSize(story_.moments) : smallLogsSize(story_.moments);
+            contents_.look == Look::stage ? smallStageSize(contents_.moments) : smallLogsSize(contents_.moments);
         const int leastWidth = static_cast<int>(least.width * scale_) + 2 * kStepCardGap;
         const int cellWidth = std::max(width / std::max(1, width / leastWidth), leastWidth * 3 / 4);
         size_.width = cellWidth - 2 * kStepCardGap;
         pictureHeight_ = least.height * scale_;
         std::size_t lines = 1;
-        for (const QString& text : story_.texts)
+        for (const QString& text : contents_.texts)
             lines = std::max(lines, linesOf(text, font(scene::Weight::bold)).size());
-        const std::size_t closing = linesOf(story_.closingTitle, titleFont()).size() +
-                                    linesOf(story_.closingText, font(scene::Weight::regular)).size();
+        const std::size_t closing = linesOf(contents_.closingTitle, titleFont()).size() +
+                                    linesOf(contents_.closingText, font(scene::Weight::regular)).size();
         size_.height = std::ceil(std::max(textTop() + lineStep() * static_cast<double>(lines),
                                           lineStep() * static_cast<double>(closing + 2)) +
                                  kStepCardMargin / 2);
@@ -90,8 +90,8 @@ public:
     [[nodiscard]] scene::Picture draw(int cell, bool isCurrent) const {
         scene::Sketch sketch(theme_, pictureMeasure());
         if (cell >= scenes()) {
-            const double y = write(sketch, story_.closingTitle, lineStep(), titleFont(), theme_.ink);
-            write(sketch, story_.closingText, y + lineStep() / 3, font(scene::Weight::regular), theme_.soft);
+            const double y = write(sketch, contents_.closingTitle, lineStep(), titleFont(), theme_.ink);
+            write(sketch, contents_.closingText, y + lineStep() / 3, font(scene::Weight::regular), theme_.soft);
             return {size_, {}, {std::move(sketch).layer(scene::LayerKind::words, true)}, {}};
         }
         const scene::Stroke edge = isCurrent ? scene::Stroke{theme_.accent, 2, {}}
@@ -100,8 +100,8 @@ public:
         scene::Picture picture{size_, {}, {std::move(sketch).layer(scene::LayerKind::ground, true)}, {}};
         picture.layers.push_back(drawServers(cell));
         scene::Sketch words(theme_, pictureMeasure());
-        write(words, story_.numbers[cell], 7, font(scene::Weight::bold), isCurrent ? theme_.accent : theme_.ink);
-        write(words, story_.texts[cell], textTop(), font(isCurrent ? scene::Weight::bold : scene::Weight::medium),
+        write(words, contents_.numbers[cell], 7, font(scene::Weight::bold), isCurrent ? theme_.accent : theme_.ink);
+        write(words, contents_.texts[cell], textTop(), font(isCurrent ? scene::Weight::bold : scene::Weight::medium),
               theme_.ink);
         picture.layers.push_back(std::move(words).layer(scene::LayerKind::words, true));
         return picture;
@@ -112,7 +112,7 @@ private:
     [[nodiscard]] scene::Font titleFont() const { return {15 * scale_, scene::Weight::bold}; }
     [[nodiscard]] double lineStep() const { return 18 * scale_; }
     /// On a stage, the number stands in the corner beside the first server.
-    [[nodiscard]] double pictureTop() const { return story_.look == Look::stage ? 8 : 6 + lineStep(); }
+    [[nodiscard]] double pictureTop() const { return contents_.look == Look::stage ? 8 : 6 + lineStep(); }
     [[nodiscard]] double textTop() const { return pictureTop() + pictureHeight_ + 4; }
     [[nodiscard]] std::vector<std::string> linesOf(const QString& text, scene::Font in) const {
         return scene::wrapped(pictureMeasure(), text.toStdString(), in, size_.width - 2 * kStepCardMargin,
@@ -125,17 +125,17 @@ private:
     [[nodiscard]] scene::Layer drawServers(int cell) const {
         const auto number = static_cast<std::size_t>(cell);
         const scene::Canvas canvas{{size_.width, pictureHeight_}, theme_, pictureMeasure(), pictureWords()};
-        const auto witnesses = cell + 1 == scenes() ? story_.witnesses : std::vector<scene::WitnessMark>();
-        scene::Picture drawn = story_.look == Look::stage
-                                   ? smallStage(story_.moments, number, witnesses, scale_, canvas)
-                                   : smallLogs(story_.moments, number, scale_, canvas);
+        const auto witnesses = cell + 1 == scenes() ? contents_.witnesses : std::vector<scene::WitnessMark>();
+        scene::Picture drawn = contents_.look == Look::stage
+                                   ? smallStage(contents_.moments, number, witnesses, scale_, canvas)
+                                   : smallLogs(contents_.moments, number, scale_, canvas);
         for (scene::Primitive& each : drawn.layers.front().primitives)
             each = scene::moved(std::move(each), {0, pictureTop()});
         return std::move(drawn.layers.front());
     }
 
     [[nodiscard]] QString describe(int cell) const {
-        const raft::Cluster& cluster = story_.moments.clusters[static_cast<std::size_t>(cell) + 1];
+        const raft::Cluster& cluster = contents_.moments.clusters[static_cast<std::size_t>(cell) + 1];
         const scene::Frame frame{cluster, cluster.now()};
         std::optional<scene::StageFacts> facts;
         QStringList servers;
@@ -145,7 +145,7 @@ private:
         return servers.join(QLatin1Char(' '));
     }
 
-    Story story_;
+    Contents contents_;
     scene::Theme theme_;
     double scale_ = 1;
     scene::Size size_;
@@ -219,13 +219,13 @@ static QStringList stepNumbersOf(const raft::explore::Witness& witness,
 
 void StepPictures::setRun(const raft::Cluster& start, const raft::explore::Witness& witness,
                           const std::vector<raft::explore::Caption>& scenes, Look look) {
-    cells_->change([&](Cells::Story& story) {
-        story = {momentsOf(start, witness, scenes), stepNumbersOf(witness, scenes)};
-        story.look = look;
+    cells_->change([&](Cells::Contents& contents) {
+        contents = {momentsOf(start, witness, scenes), stepNumbersOf(witness, scenes)};
+        contents.look = look;
         for (const raft::explore::Caption& each : scenes)
-            story.texts << sayText(each.text);
+            contents.texts << sayText(each.text);
         if (witness.violation && !scenes.empty() && scenes.back().events > witness.violation->event)
-            story.witnesses = scene::witnessesOf(*witness.violation);
+            contents.witnesses = scene::witnessesOf(*witness.violation);
     });
     arrange();
     // A storyboard is read from its beginning.
@@ -236,9 +236,9 @@ void StepPictures::setRun(const raft::Cluster& start, const raft::explore::Witne
 void StepPictures::setClosing(const QString& title, const QString& text) {
     const int marked = current();
     const int scrolled = verticalScrollBar()->value();
-    cells_->change([&](Cells::Story& story) {
-        story.closingTitle = title;
-        story.closingText = text;
+    cells_->change([&](Cells::Contents& contents) {
+        contents.closingTitle = title;
+        contents.closingText = text;
     });
     arrange();
     setCurrent(marked);
@@ -246,7 +246,7 @@ void StepPictures::setClosing(const QString& title, const QString& text) {
 }
 
 void StepPictures::clear() {
-    cells_->change([](Cells::Story& story) { story = {}; });
+    cells_->change([](Cells::Contents& contents) { contents = {}; });
 }
 
 int StepPictures::sceneCount() const { return cells_->scenes(); }

@@ -7,6 +7,7 @@
 #include "raftcore/loading/DecodedText.h"
 #include "widgets/export/DataFile.h"
 #include "widgets/export/DeckFile.h"
+#include "widgets/export/ExportSteps.h"
 #include "widgets/export/LectureVideo.h"
 #include "widgets/export/PageFile.h"
 #include "widgets/export/PictureFile.h"
@@ -186,7 +187,7 @@ raft::Expected<void> checkLessons(const ExportSubject& subject, const ExportSett
 raft::Expected<void> writeSeries(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                                  const QString& path, StagedFiles& staged, const ExportProgress& progress) {
     if (settings.each == ExportEach::bookmark) {
-        if (auto marked = bookmarkKeyMoments(source, settings, progress); !marked)
+        if (auto marked = bookmarkSteps(source, progress); !marked)
             return marked;
     }
     std::vector<raft::Moment> moments = source.bookmarked();
@@ -239,8 +240,8 @@ raft::Expected<void> writeAll(ExportSource& source, const ExportSettings& settin
     case ExportKind::page:
         return keep(pageFile(source, settings, progress));
     case ExportKind::video:
-        return videoOf(source, settings, format, progress).and_then([&](const scene::Story& story) {
-            return writeVideo({source.title(), {{&source, story}}}, settings, format, staged.place(path), path,
+        return videoOf(source, settings, format, progress).and_then([&](const scene::VideoScript& script) {
+            return writeVideo({source.title(), {{&source, script}}}, settings, format, staged.place(path), path,
                               progress);
         });
     case ExportKind::data:

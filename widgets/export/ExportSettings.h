@@ -91,7 +91,7 @@ struct ExportSettings {
     /// The moment that a video opens with, and that a page shows before it plays. None means the most representative
     /// one.
     std::optional<ExportPlace> preview{};
-    /// None means a story that names every action, if no pace is chosen.
+    /// None means the story with every action, if no pace is chosen.
     std::optional<VideoContent> videoContent{};
     /// Logical seconds per second of video.
     std::optional<double> speed{};

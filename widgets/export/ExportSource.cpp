@@ -202,12 +202,12 @@ scene::SlideNeeds ExportSource::needsOf(const raft::LessonPart& part, const raft
     return steps.needs();
 }
 
-scene::SheetLook ExportSource::videoLook(const scene::Story& video, const QSize& pixels,
+scene::SheetLook ExportSource::videoLook(const scene::VideoScript& video, const QSize& pixels,
                                          const scene::Parts& usual) const {
     scene::SlideSurvey all = survey();
     all.addBookmarks();
     all.addStretch(branch_, video.from, video.to);
-    for (const scene::StoryEnding& ending : video.endings)
+    for (const scene::ScriptEnding& ending : video.endings)
         all.addStretch(ending.branch, ending.from, ending.to);
     for (const scene::SheetText& text : video.texts)
         all.addCaption(text.main, text.below);
@@ -263,9 +263,12 @@ scene::SheetState ExportSource::stillState() const {
     return state;
 }
 
-scene::Sheet ExportSource::sheet(const raft::Moment& moment, const scene::SheetLook& look) {
+scene::Sheet ExportSource::sheet(const raft::Moment& moment, const scene::SheetLook& look, const std::string& step) {
     go(moment);
-    return maker_.sheet(look, {title(), {}, {}, {}}, stillState());
+    scene::SheetWords words{title(), {}, {}, {}};
+    if (!step.empty())
+        words.text = {step};
+    return maker_.sheet(look, words, stillState());
 }
 
 std::vector<raft::Moment> ExportSource::bookmarked() const {
@@ -338,7 +341,7 @@ void ExportSource::goToLongestPartition() {
         timeline_.seek(best);
 }
 
-raft::Moment ExportSource::momentOf(const scene::Story& video, std::size_t number) const {
+raft::Moment ExportSource::momentOf(const scene::VideoScript& video, std::size_t number) const {
     const scene::VideoFrame& shown = video.frames[number];
     return {shown.ending == 0 ? branch_ : video.endings[shown.ending - 1].branch, shown.events, 0};
 }
@@ -350,13 +353,13 @@ scene::Stretch ExportSource::stretch(raft::EventIndex from, raft::EventIndex to)
     return {begin, end + std::max<raft::Time>(1, (end - begin) / 50)};
 }
 
-scene::Sheet ExportSource::frame(const scene::Story& video, std::size_t number, const scene::SheetLook& look) {
+scene::Sheet ExportSource::frame(const scene::VideoScript& video, std::size_t number, const scene::SheetLook& look) {
     const scene::VideoFrame& shown = video.frames[number];
     goToFrame(momentOf(video, number).branch, shown);
     scene::SheetWords words{title(), {}, {}, {}};
     if (shown.text > 0)
         words.text = shown.isSilent ? scene::SheetText() : video.texts[shown.text - 1];
-    const scene::StoryEnding* other = shown.ending == 0 ? nullptr : &video.endings[shown.ending - 1];
+    const scene::ScriptEnding* other = shown.ending == 0 ? nullptr : &video.endings[shown.ending - 1];
     scene::SheetState state{
         true, {}, other ? stretch(std::min(video.from, other->from), other->to) : stretch(video.from, video.to)};
     state.hidden = other ? &other->hidden : &video.hidden;

@@ -4,7 +4,7 @@
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "widgets/export/ExportSettings.h"
 #include "widgets/scene/sheet/SheetMaker.h"
-#include "widgets/scene/sheet/Story.h"
+#include "widgets/scene/sheet/VideoScript.h"
 
 #include <functional>
 #include <memory>
@@ -57,7 +57,7 @@ public:
     /// The look of sheets with this many pixels; `usual` are the parts to show if none are chosen.
     [[nodiscard]] scene::SheetLook look(const QSize& pixels, const scene::Parts& usual) const;
     /// The look of a video. One that is wide and shows only the stage and its text is laid out like a slide.
-    [[nodiscard]] scene::SheetLook videoLook(const scene::Story& video, const QSize& pixels,
+    [[nodiscard]] scene::SheetLook videoLook(const scene::VideoScript& video, const QSize& pixels,
                                              const scene::Parts& usual) const;
     [[nodiscard]] scene::SlideSurvey survey() const;
     /// What the steps of a lesson about this run need.
@@ -73,7 +73,8 @@ public:
     [[nodiscard]] scene::Sheet sheet(raft::EventIndex events, const scene::SheetLook& look) {
         return sheet(moment(events), look);
     }
-    scene::Sheet sheet(const raft::Moment& moment, const scene::SheetLook& look);
+    /// A `step` of the story stands where a caption would.
+    scene::Sheet sheet(const raft::Moment& moment, const scene::SheetLook& look, const std::string& step = {});
     /// The same for a standalone picture. In a series, its own caption is its title and text; otherwise a space-time
     /// diagram shows the whole span.
     [[nodiscard]] scene::Sheet picture(const raft::Moment& moment, const scene::SheetLook& look, bool isSeries,
@@ -82,10 +83,10 @@ public:
     [[nodiscard]] std::string captionAt(const raft::Moment& moment) const;
     /// The sheet of the present moment, while the run plays.
     [[nodiscard]] scene::Sheet playingSheet(const scene::SheetLook& look, double speed);
-    [[nodiscard]] scene::Sheet frame(const scene::Story& video, std::size_t number, const scene::SheetLook& look);
+    [[nodiscard]] scene::Sheet frame(const scene::VideoScript& video, std::size_t number, const scene::SheetLook& look);
 
     /// The moment that a frame shows.
-    [[nodiscard]] raft::Moment momentOf(const scene::Story& video, std::size_t number) const;
+    [[nodiscard]] raft::Moment momentOf(const scene::VideoScript& video, std::size_t number) const;
 
 private:
     void goToFrame(raft::BranchId branch, const scene::VideoFrame& frame);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/FigureSheet.h"
 
-#include "widgets/export/VideoPlanning.h"
+#include "widgets/export/ExportSteps.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/scene/panels/Legend.h"
 #include "widgets/scene/picture/Sketch.h"
@@ -60,27 +60,6 @@ static std::set<scene::MessageWay> distractionsAt(ExportSource& source, const ra
     return hidden;
 }
 
-/// A page has room for two lines of panels and a legend. Actions, leaders and changes of logs stay even if there are
-/// more of them.
-static void dropMinorMoments(std::vector<KeyMoment>& moments, const raft::Timeline& timeline, bool hasRows) {
-    const std::size_t most = hasRows ? 8 : 6;
-    constexpr std::uint16_t kMajor =
-        raft::mark::kAction | raft::mark::kLeader | raft::mark::kCommit | raft::mark::kDeleted;
-    const auto has = [&](std::size_t i, std::uint16_t marks) {
-        const raft::Moment& moment = moments[i].moment;
-        return moment.events > 0 && (timeline.history(moment.branch).record(moment.events - 1).marks & marks) != 0;
-    };
-    // The calm at both ends goes first, and then the details of the earliest elections.
-    if (moments.size() > most && has(moments.size() - 2, raft::mark::kLeader) && !has(moments.size() - 1, kMajor))
-        moments.pop_back();
-    for (std::size_t i = 0; moments.size() > most && i + 1 < moments.size();) {
-        if (has(i, kMajor))
-            ++i;
-        else
-            moments.erase(moments.begin() + static_cast<std::ptrdiff_t>(i));
-    }
-}
-
 /// Gives the look the size of one panel, and returns the number of columns. On paper, panels shrink until all fit on a
 /// page.
 static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings& settings, std::size_t panels,
@@ -122,18 +101,18 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     constexpr std::size_t kLetters = 26;
     constexpr double kPanelGap = 10;
     constexpr double kCaptionSize = 14;
-    auto moments = keyMomentsOf(source, settings, progress);
+    // A page has room for two lines of panels and a legend.
+    const std::size_t most = !settings.paper ? kLetters : layout.look.options.hasRows() ? 8 : 6;
+    const auto moments = exportedSteps(source, progress, most);
     if (!moments)
         return tl::unexpected(moments.error());
-    if (settings.paper && source.bookmarked().empty())
-        dropMinorMoments(*moments, source.timeline(), layout.look.options.hasRows());
     if (moments->size() > kLetters)
         return raft::failure(
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kLetters)}});
     raft::Index longest = 0;
     std::size_t servers = 1;
-    for (const KeyMoment& each : *moments) {
+    for (const ExportedStep& each : *moments) {
         source.go(each.moment);
         servers = std::max(servers, source.timeline().present().hosts().size());
         for (const raft::Host& host : source.timeline().present().hosts())
@@ -143,15 +122,13 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     const std::size_t columns = divideIntoPanels(look, settings, moments->size(), servers, longest);
 
     const bool isLettered = std::ranges::all_of(
-        *moments, [](const KeyMoment& each) { return each.text.starts_with('(') || each.text.starts_with("（"); });
-    // In one column, the reasons would make the figure higher than the page.
-    const bool isWide = !settings.paper || settings.paper->width() > kColumn;
+        *moments, [](const ExportedStep& each) { return each.text.starts_with('(') || each.text.starts_with("（"); });
     scene::Sketch sketch(look.theme, pictureMeasure());
     scene::LegendMarks marks;
     scene::Point corner;
     double bottom = 0;
     for (std::size_t i = 0; i < moments->size(); ++i) {
-        const KeyMoment& each = (*moments)[i];
+        const ExportedStep& each = (*moments)[i];
         corner = i % columns == 0 ? scene::Point{0, bottom} : corner + scene::Point{look.size.width, 0};
         const scene::Sheet panel = source.picture(each.moment, look, true, distractionsAt(source, each.moment, i == 0));
         if (settings.hasLegend)
@@ -159,16 +136,10 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         for (const scene::PlacedPicture& part : panel.parts)
             sketch.picture(part.picture, corner + scene::Point{part.place.x, part.place.y});
         const std::string text = (isLettered ? "" : std::string{'(', static_cast<char>('a' + i), ')', ' '}) + each.text;
-        double y = corner.y + look.size.height;
-        for (const auto& [words, weight] :
-             {std::pair(text, scene::Weight::semiBold), std::pair(isWide ? each.reason : "", scene::Weight::regular)}) {
-            const scene::Font font{kCaptionSize, weight};
-            if (words.empty())
-                continue;
-            const auto lines =
-                scene::wrapped(pictureMeasure(), words, font, look.size.width - 2 * kPanelGap, words.size());
-            y = sketch.lines({corner.x + kPanelGap, y}, lines, font, look.theme.ink, 1.3 * font.size, font.size);
-        }
+        const scene::Font font{kCaptionSize, scene::Weight::semiBold};
+        const auto lines = scene::wrapped(pictureMeasure(), text, font, look.size.width - 2 * kPanelGap, text.size());
+        const double y = sketch.lines({corner.x + kPanelGap, corner.y + look.size.height}, lines, font, look.theme.ink,
+                                      1.3 * font.size, font.size);
         bottom = std::max(bottom, y + 2 * kPanelGap);
     }
     const scene::Size size{layout.look.size.width, bottom};

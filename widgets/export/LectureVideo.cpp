@@ -13,28 +13,28 @@ namespace {
 /// How long a question or a board stays after it is read, in seconds.
 constexpr double kTimeToThink = 4;
 
-/// Makes a story of texts at chosen moments. The run stands still while they are read, and plays in between.
-class StepStory {
+/// Makes a script of texts at chosen moments. The run stands still while they are read, and plays in between.
+class StepScript {
 public:
-    StepStory(ExportSource& source, int rate, raft::EventIndex from) : source_(source), rate_(rate) {
-        story_.from = story_.to = from;
+    StepScript(ExportSource& source, int rate, raft::EventIndex from) : source_(source), rate_(rate) {
+        script_.from = script_.to = from;
     }
 
     void show(const scene::SheetText& text, double longer = 0) {
-        story_.texts.push_back(text);
-        story_.views.push_back(view_);
+        script_.texts.push_back(text);
+        script_.views.push_back(view_);
         const double seconds = scene::readingTime(text.main + " " + text.below) + longer;
-        story_.frames.insert(story_.frames.end(), static_cast<std::size_t>(seconds * rate_),
-                             {story_.to, timeAfter(story_.to), source_.speed(), story_.texts.size(), true});
+        script_.frames.insert(script_.frames.end(), static_cast<std::size_t>(seconds * rate_),
+                              {script_.to, timeAfter(script_.to), source_.speed(), script_.texts.size(), true});
     }
 
     void add(const raft::LessonPart& part, const raft::PlayedPart& played) {
-        story_.needs = source_.needsOf(part, played);
+        script_.needs = source_.needsOf(part, played);
         for (std::size_t i = 0; i < part.steps.size(); ++i)
             addStep(part, played, i);
     }
 
-    [[nodiscard]] const scene::Story& story() const { return story_; }
+    [[nodiscard]] const scene::VideoScript& script() const { return script_; }
 
 private:
     void addStep(const raft::LessonPart& part, const raft::PlayedPart& all, std::size_t number) {
@@ -83,22 +83,22 @@ private:
     }
 
     void playTo(raft::EventIndex to) {
-        const auto events = static_cast<double>(to - story_.to);
+        const auto events = static_cast<double>(to - script_.to);
         const auto count = static_cast<int>(std::min(4.0, 0.4 * events) * rate_);
         for (int frame = 0; frame < count; ++frame) {
             const double passed = events * frame / count;
-            const raft::EventIndex at = story_.to + static_cast<raft::EventIndex>(passed);
+            const raft::EventIndex at = script_.to + static_cast<raft::EventIndex>(passed);
             const raft::Time time = timeAfter(at);
             const auto more =
                 static_cast<raft::Time>((passed - std::floor(passed)) * static_cast<double>(timeAfter(at + 1) - time));
-            story_.frames.push_back({at, time + more, source_.speed(), story_.texts.size(), false, true});
+            script_.frames.push_back({at, time + more, source_.speed(), script_.texts.size(), false, true});
         }
-        story_.to = to;
+        script_.to = to;
     }
 
     ExportSource& source_;
     int rate_;
-    scene::Story story_;
+    scene::VideoScript script_;
     scene::LessonView view_;
 };
 
@@ -138,24 +138,24 @@ raft::Expected<void> LectureVideo::addExample(const raft::Example& example, cons
     if (!source)
         return tl::unexpected(source.error());
     run.source = std::move(*source);
-    StepStory steps(*run.source, settings.rate.value_or(format.rate),
-                    played ? played->parts.front().steps.front().at : 0);
+    StepScript steps(*run.source, settings.rate.value_or(format.rate),
+                     played ? played->parts.front().steps.front().at : 0);
     if (example.slide) {
         steps.show({example.title, raft::wordsOf(*example.slide)});
         const bool isTitle = clips_.all.empty() && example.title == lecture.title;
-        clips_.all.push_back({run.source.get(), steps.story(),
+        clips_.all.push_back({run.source.get(), steps.script(),
                               TextSlidePainter(example.title, *example.slide, lecture.folder, isTitle)});
         return {};
     }
     const bool isBoard = run.source->to() == 0 && run.source->bookmarked().empty();
     if (!played && !isBoard)
-        return videoOf(*run.source, run.settings, format, progress).map([&](scene::Story&& story) {
-            clips_.all.push_back({run.source.get(), std::move(story)});
+        return videoOf(*run.source, run.settings, format, progress).map([&](scene::VideoScript&& script) {
+            clips_.all.push_back({run.source.get(), std::move(script)});
         });
     steps.show({example.title}, played ? 0 : kTimeToThink);
     if (played)
         steps.add(example.lesson.parts.front(), played->parts.front());
-    clips_.all.push_back({run.source.get(), steps.story()});
+    clips_.all.push_back({run.source.get(), steps.script()});
     return {};
 }
 

@@ -9,6 +9,7 @@
 #include "raftcore/values/Letters.h"
 #include "raftcore/values/Typesetting.h"
 #include "widgets/export/BrowserProgram.h"
+#include "widgets/export/ExportSteps.h"
 #include "widgets/export/PageWords.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/page/Requests.h"
@@ -98,23 +99,23 @@ QByteArray figure(const std::string& picture, const QByteArray& caption) {
     return "<figure>" + QByteArray::fromStdString(picture) + "<figcaption>" + caption + "</figcaption></figure>\n";
 }
 
-/// The story in pictures: at each caption, or at a few notable events.
+/// The run in pictures: at each caption, or at each step of its story.
 QByteArray storyboard(ExportSource& source) {
     QByteArray html = "<h1>" + htmlText(source.title()) + "</h1>\n";
     for (std::string_view rest = source.scenario().description; !rest.empty();)
         html += "<p>" + htmlText(std::string(raft::takeUntil(rest, '\n'))) + "</p>\n";
-    std::vector<raft::EventIndex> moments = source.captions();
-    if (moments.empty())
-        moments = source.notable();
+    const auto always = [](double /*share*/) { return true; };
+    const auto moments = exportedSteps(source, always, kMostBoards).value_or(std::vector<ExportedStep>());
     scene::SheetLook look = source.look({960, 540}, {});
     look.parts = {scene::Part::stage};
     const std::size_t step = std::max<std::size_t>(1, (moments.size() + kMostBoards - 1) / kMostBoards);
     for (std::size_t i = 0; i < moments.size(); i += step) {
-        const std::string picture = scene::svg(source.sheet(moments[i], look), {});
+        const std::string picture = scene::svg(source.sheet(moments[i].moment, look), {});
         const scene::Narration narration = source.maker().narration(false);
         const QByteArray caption =
             narration.caption.empty() ? QByteArray() : "<strong>" + htmlText(narration.caption) + "</strong> ";
-        html += figure(picture, caption + htmlText(narration.sentence));
+        html +=
+            figure(picture, moments[i].isCaption ? caption + htmlText(narration.sentence) : htmlText(moments[i].text));
     }
     return html;
 }

@@ -29,7 +29,7 @@ QByteArray openingOf(const QString& markdown) {
         add(note);
     for (const raft::LessonPart& part : lessons->front().parts) {
         for (const raft::LessonStep& step : part.steps) {
-            add(scene::storyOf(step));
+            add(scene::proseOf(step));
             add(raft::partsOf(step).request);
             if (!step.questions.empty())
                 add(step.questions.front().text);

@@ -2,6 +2,7 @@
 #include "widgets/export/Slideshow.h"
 
 #include "raftcore/files/lessons/LectureFile.h"
+#include "widgets/export/ExportSteps.h"
 #include "widgets/page/RunView.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/scene/frame/Playback.h"
@@ -135,7 +136,7 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
     if (!run)
         return tl::unexpected(run.error());
     ExportSource& source = *(*run)->source;
-    const auto moments = keyMomentsOf(source, settings_, progress);
+    const auto moments = exportedSteps(source, progress);
     if (!moments)
         return tl::unexpected(moments.error());
     if (moments->size() > kMostSlides)
@@ -147,7 +148,8 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
                  {});
     scene::SlideSurvey survey = source.survey();
     survey.addBookmarks();
-    for (const auto& [moment, text, reason] : *moments) {
+    for (const auto& [moment, text, isCaption] : *moments) {
+        const scene::SlideText caption = scene::captionText(text == source.title() ? "" : text);
         const raft::Bookmark* bookmark = source.timeline().tree().bookmarkAt(moment);
         addStage({.title = source.title(),
                   .name = text,
@@ -155,9 +157,10 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
                   .run = *run,
                   .moment = moment,
                   .from = source.from(),
-                  .caption = scene::captionText(text == source.title() ? "" : text, reason)});
+                  .caption = caption,
+                  .captionOnWay = caption});
         survey.addStretch(moment.branch, slides_.back().from, moment.events);
-        survey.addCaption(text, reason);
+        survey.addCaption(text);
     }
     (*run)->look = scene::asSlide((*run)->look, survey.needs(), pictureMeasure());
     return {};
@@ -202,8 +205,8 @@ raft::Expected<void> Slideshow::addExample(raft::Example example, const std::str
                   .moment = screen.moment,
                   .from = screen.moment.events,
                   .caption = scene::screenText(screens, screen, pictureWords()),
-                  .view = scene::screenView(screens, screen, source.timeline().present()),
-                  .isAnswer = screen.kind == raft::Screen::Kind::answer});
+                  .captionOnWay = scene::textOnWayTo(screens, screen, pictureWords()),
+                  .view = scene::screenView(screens, screen, source.timeline().present())});
     }
     Slide& opening = slides_[first];
     if (first == 0 || slides_[first - 1].title != title)
@@ -246,17 +249,13 @@ Film Slideshow::clip(std::size_t position, int rate) const {
     if (slide.moves()) {
         const Slide* last = position > 0 && slides_[position - 1].run == slide.run ? &slides_[position - 1] : nullptr;
         const bool goesBack = last && last->moment.events != slide.from;
-        // As on the projector, a question stays while its answer plays, and any other text fades.
-        scene::SlideText text = last && !goesBack ? last->caption : scene::captionText({});
-        for (scene::SlideParagraph& paragraph : text)
-            paragraph.style = slide.isAnswer ? paragraph.style : scene::SlideParagraph::Style::quiet;
         const auto look = std::make_shared<scene::SheetLook>(slide.run->look);
         look->options.lesson = slide.view;
         look->options.lesson.pointedAt.clear();
         for (const scene::VideoFrame& frame : framesOnWayTo(slide, rate)) {
-            film.push_back({[&slide, look, text, frame] {
+            film.push_back({[&slide, look, frame] {
                 return IllustratedSheet{
-                    slide.run->source->movingSlide(slide.moment.branch, frame, *look, slide.title, text)};
+                    slide.run->source->movingSlide(slide.moment.branch, frame, *look, slide.title, slide.captionOnWay)};
             }});
         }
         if (goesBack)

@@ -33,8 +33,9 @@ struct Slide {
     /// The number of events of that branch from which the run plays to this slide.
     raft::EventIndex from = 0;
     scene::SlideText caption{};
+    /// While the run plays to it.
+    scene::SlideText captionOnWay{};
     scene::LessonView view{};
-    bool isAnswer = false;
 
     [[nodiscard]] bool moves() const { return from < moment.events; }
 };

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/StoryboardFile.h"
 
+#include "widgets/export/ExportSteps.h"
 #include "widgets/export/PageFile.h"
-#include "widgets/export/VideoPlanning.h"
 #include "widgets/export/files/SearchablePdf.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/paint/SheetPainter.h"
@@ -100,15 +100,14 @@ public:
         const auto run = runText(source_, settings_.wholeRun);
         if (!run)
             return tl::unexpected(run.error());
-        std::vector<raft::Moment> moments;
+        std::vector<ExportedStep> moments;
         if (settings_.each == ExportEach::event) {
             for (const raft::EventIndex events : source_.notable())
-                moments.push_back(source_.moment(events));
-        } else if (const auto keys = keyMomentsOf(source_, settings_, progress)) {
-            for (const KeyMoment& each : *keys)
-                moments.push_back(each.moment);
+                moments.push_back({source_.moment(events), {}});
+        } else if (auto steps = exportedSteps(source_, progress)) {
+            moments = std::move(*steps);
         } else {
-            return tl::unexpected(keys.error());
+            return tl::unexpected(steps.error());
         }
         if (moments.size() > kMostPrinted)
             return raft::failure("--from",
@@ -129,7 +128,7 @@ public:
 
 private:
     /// False if it was cancelled.
-    bool paintPages(QPdfWriter& writer, const std::vector<raft::Moment>& moments, const ExportProgress& progress) {
+    bool paintPages(QPdfWriter& writer, const std::vector<ExportedStep>& moments, const ExportProgress& progress) {
         QPainter painter(&writer);
         paintGround(painter);
         paintTitle(painter, moments.size());
@@ -195,14 +194,15 @@ private:
         return tr("%1 s").arg(figureText(scene::secondsText(source_.timeline().history().timeAfter(events), 1'000)));
     }
 
-    void paintBoard(QPainter& painter, std::size_t number, const raft::Moment& moment) {
+    void paintBoard(QPainter& painter, std::size_t number, const ExportedStep& step) {
+        const raft::Moment& moment = step.moment;
         const double top = kMargin + kRow * static_cast<double>(number % kRows);
         const double width = kWidth - 2 * kMargin;
         const double scale = width / look_.size.width;
         painter.save();
         painter.translate(kMargin, top);
         painter.scale(scale, scale);
-        paintSheet(painter, source_.sheet(moment, look_), form_);
+        paintSheet(painter, source_.sheet(moment, look_, step.isCaption ? std::string() : step.text), form_);
         painter.setPen(QPen(toQColor(look_.theme.line), 1));
         painter.setBrush(Qt::NoBrush);
         painter.drawRect(QRectF(0, 0, look_.size.width, look_.size.height));

@@ -15,7 +15,7 @@ struct Cue {
 
 QString asOneLine(const std::string& text) { return QString::fromStdString(text).simplified(); }
 
-scene::SheetText textUnder(ExportSource& source, const scene::Story& video, std::size_t number, bool isWhole) {
+scene::SheetText textUnder(ExportSource& source, const scene::VideoScript& video, std::size_t number, bool isWhole) {
     const scene::VideoFrame& frame = video.frames[number];
     if (frame.text > 0)
         return frame.isSilent ? scene::SheetText() : video.texts[frame.text - 1];
@@ -25,7 +25,7 @@ scene::SheetText textUnder(ExportSource& source, const scene::Story& video, std:
 
 /// Ends with an empty cue after the last frame. Only whole cues have the sentence below a caption, and end before the
 /// next.
-std::vector<Cue> cuesOf(ExportSource& source, const scene::Story& video, bool isWhole) {
+std::vector<Cue> cuesOf(ExportSource& source, const scene::VideoScript& video, bool isWhole) {
     const auto keyOf = [](const scene::VideoFrame& frame) {
         return std::tuple(frame.events, frame.text, frame.ending, frame.isSilent);
     };
@@ -48,7 +48,7 @@ std::vector<Cue> cuesOf(const Clips& clips, bool isWhole) {
     for (const Clip& clip : clips.all) {
         const std::size_t begin = cues.back().frame;
         cues.pop_back();
-        for (const Cue& cue : cuesOf(*clip.source, clip.story, isWhole))
+        for (const Cue& cue : cuesOf(*clip.source, clip.script, isWhole))
             cues.push_back({begin + cue.frame, cue.lines});
     }
     return cues;

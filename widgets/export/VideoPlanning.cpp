@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/VideoPlanning.h"
 
-#include "raftcore/values/Typesetting.h"
 #include "widgets/paint/PictureFont.h"
-#include "widgets/scene/picture/Joining.h"
 #include "widgets/text/Catalogue.h"
 
 #include <algorithm>
 #include <cmath>
 
-// Chooses between a story and an event-by-event video, and finds the pace for a given length.
+// Chooses between a video of the story and one of every event, and finds the pace for a given length.
 
 namespace raftarium {
 
@@ -65,16 +63,16 @@ raft::Expected<std::vector<scene::VideoFrame>> everything(ExportSource& source, 
 }
 
 /// Prepends the opening: the title over the run's preview moment.
-void addOpening(ExportSource& source, int rate, scene::Story& video) {
+void addOpening(ExportSource& source, int rate, scene::VideoScript& video) {
     const raft::EventIndex events = source.preview();
     const scene::VideoFrame frame{events, source.timeline().history().timeAfter(events), source.speed(), 1, true};
     video.texts.push_back({source.title()});
     video.frames.insert(video.frames.begin(), framesIn(scene::readingTime(source.title()), rate), frame);
 }
 
-raft::Expected<scene::Story> story(ExportSource& source, const ExportSettings& settings, int rate,
-                                   const std::function<bool()>& goesOn) {
-    scene::StoryPlan plan;
+raft::Expected<scene::VideoScript> scriptOfStory(ExportSource& source, const ExportSettings& settings, int rate,
+                                                 const std::function<bool()>& goesOn) {
+    scene::ScriptPlan plan;
     plan.from = source.from();
     plan.to = source.to();
     plan.beginsThere = settings.from.has_value();
@@ -86,11 +84,11 @@ raft::Expected<scene::Story> story(ExportSource& source, const ExportSettings& s
     plan.namesAll = !settings.videoContent;
     if (settings.length)
         plan.shortest = plan.longest = *settings.length;
-    scene::Story made = scene::storyOf(source.timeline(), plan, pictureWords(), goesOn);
+    scene::VideoScript made = scene::scriptOf(source.timeline(), plan, pictureWords(), goesOn);
     if (!settings.length || made.frames.empty())
         return made;
     const std::size_t wanted = framesIn(*settings.length, rate);
-    // Each text and span of a story takes a whole number of frames.
+    // Each text and span of a script takes a whole number of frames.
     if (made.frames.size() > wanted + 1) {
         constexpr double kFourHours = 14'400;
         return wrongLength(static_cast<double>(made.frames.size()) / rate, kFourHours);
@@ -105,7 +103,7 @@ bool isStory(const ExportSettings& settings) {
 
 /// Appends the other branches if all are wanted, each from where it leaves its parent.
 raft::Expected<void> addEndings(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
-                                const ExportProgress& progress, scene::Story& video) {
+                                const ExportProgress& progress, scene::VideoScript& video) {
     for (const raft::BranchInfo& branch : source.timeline().tree().branches()) {
         if (!source.showsAllBranches() || branch.id == raft::kMainBranch)
             continue;
@@ -136,13 +134,13 @@ raft::Expected<void> addEndings(ExportSource& source, const ExportSettings& sett
 
 } // namespace
 
-raft::Expected<scene::Story> videoOf(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
-                                     const ExportProgress& progress) {
+raft::Expected<scene::VideoScript> videoOf(ExportSource& source, const ExportSettings& settings,
+                                           const ExportFormat& format, const ExportProgress& progress) {
     const int rate = settings.rate.value_or(format.rate);
     const auto goesOn = [&] { return progress(0); };
-    scene::Story video;
+    scene::VideoScript video;
     if (isStory(settings)) {
-        auto planned = story(source, settings, rate, goesOn);
+        auto planned = scriptOfStory(source, settings, rate, goesOn);
         if (!planned)
             return planned;
         video = std::move(*planned);
@@ -171,52 +169,6 @@ raft::Expected<scene::Story> videoOf(ExportSource& source, const ExportSettings&
             "allowed: a higher speed, less time for each event, fewer frames per second, or a shorter stretch"));
 }
 
-raft::Expected<std::vector<KeyMoment>> keyMomentsOf(ExportSource& source, const ExportSettings& settings,
-                                                    const ExportProgress& progress) {
-    std::vector<KeyMoment> moments;
-    std::set<raft::BranchId> captioned;
-    for (const raft::Moment& moment : source.bookmarked()) {
-        moments.push_back({moment, source.captionAt(moment)});
-        captioned.insert(moment.branch);
-    }
-    if (captioned.size() == (source.showsAllBranches() ? source.timeline().tree().branches().size() : 1))
-        return moments;
-    ExportSettings usual;
-    usual.from = settings.from;
-    const auto video = videoOf(source, usual, *formatOf(QStringLiteral("a.gif")), progress);
-    if (!video)
-        return tl::unexpected(video.error());
-    for (std::size_t i = 1; i < video->frames.size(); ++i) {
-        const scene::VideoFrame& frame = video->frames[i];
-        const raft::Moment moment = source.momentOf(*video, i);
-        const bool isTitle = frame.ending != video->frames[i - 1].ending;
-        if (isTitle || frame.text == video->frames[i - 1].text || captioned.contains(moment.branch))
-            continue;
-        const auto& [text, reason] = video->texts[frame.text - 1];
-        if (moments.empty() || moments.back().moment != moment)
-            moments.push_back({moment, text, reason});
-        else if (!moments.back().reason.empty())
-            moments.back().reason = raft::sideBySide(moments.back().reason, text);
-        else if (text.starts_with(moments.back().text))
-            moments.back().text = text;
-        else
-            moments.back().text = scene::beforeSentence(moments.back().text, text, pictureWords());
-    }
-    std::ranges::stable_sort(moments, {}, [](const KeyMoment& each) { return each.moment.branch; });
-    return moments;
-}
-
-raft::Expected<void> bookmarkKeyMoments(ExportSource& source, const ExportSettings& settings,
-                                        const ExportProgress& progress) {
-    if (!source.bookmarked().empty())
-        return {};
-    return keyMomentsOf(source, settings, progress).map([&source](const std::vector<KeyMoment>& moments) {
-        for (const KeyMoment& each : moments)
-            source.timeline().editor().setBookmark({each.moment.branch, each.moment.events, each.text});
-        source.maker().changeBookmarks();
-    });
-}
-
 std::size_t lengthOf(const Film& film) {
     std::size_t frames = 0;
     for (const Shot& shot : film)
@@ -228,8 +180,8 @@ Film filmOf(const Clips& clips, const ExportSettings& settings, const ExportForm
     Film film;
     for (const Clip& clip : clips.all) {
         const auto look = std::make_shared<const scene::SheetLook>(
-            clip.source->videoLook(clip.story, settings.size.value_or(format.size), format.parts));
-        const std::vector<scene::VideoFrame>& frames = clip.story.frames;
+            clip.source->videoLook(clip.script, settings.size.value_or(format.size), format.parts));
+        const std::vector<scene::VideoFrame>& frames = clip.script.frames;
         for (std::size_t i = 0; i < frames.size(); ++i) {
             if (i > 0 && frames[i] == frames[i - 1]) {
                 ++film.back().frames;
@@ -238,7 +190,7 @@ Film filmOf(const Clips& clips, const ExportSettings& settings, const ExportForm
             film.push_back({[&clip, look, i] {
                 if (clip.slide)
                     return clip.slide->sheet({look->size, look->theme, pictureMeasure(), pictureWords()});
-                return IllustratedSheet{clip.source->frame(clip.story, i, *look)};
+                return IllustratedSheet{clip.source->frame(clip.script, i, *look)};
             }});
         }
     }

@@ -9,9 +9,8 @@
 /// A question for a whole class.
 namespace raftarium {
 
-/// Shows a lesson's story and its open question in large type, without hints, and afterwards the actual answer with its
-/// reason. It has no text while the run is at a different moment. For screen readers it is a
-/// label.
+/// Shows a lesson's caption and its open question in large type, without hints, and afterwards the actual answer with
+/// its reason. It has no text while the run is at a different moment. For screen readers it is a label.
 class QuestionBoard : public QLabel {
 public:
     /// The arguments must outlive this object.

@@ -8,7 +8,7 @@
 #include "widgets/scene/frame/BranchNames.h"
 #include "widgets/scene/frame/Choices.h"
 #include "widgets/scene/picture/Joining.h"
-#include "widgets/scene/sheet/Story.h"
+#include "widgets/scene/sheet/VideoScript.h"
 #include "widgets/scene/stage/Division.h"
 #include "widgets/scene/words/OrderWords.h"
 
@@ -22,8 +22,6 @@ namespace scene {
 static constexpr std::size_t kAtOnce = 5'000;
 /// How long a message to the reader stays visible during playback at least, in seconds.
 static constexpr double kNewsLast = 5;
-/// During playback, a sentence that takes longer than this to read gives way to its short form: the stage moves on.
-static constexpr double kLongestSentence = 4;
 
 Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeasure& measure, const Words& words)
     : Controller(scenario.cluster)
@@ -154,17 +152,20 @@ void Page::touch() {
         timeline_.conclude();
     isPreview_ = false;
     sheet_.reset();
+    said_.story.reset();
+    // While a lesson hides the future, "it cannot win" would give it away.
+    if (!settings_.hidesFuture && (isPlaying_ || playback_.hasPlayedHere()))
+        said_.story = narrationOf(timeline_, timeline_.branch(), playback_.line(), maker_.book(), words_);
+    else if (const raft::EventIndex step = isPlaying_ ? playback_.line().events : 0; step > 0)
+        said_.story = narrationOf(timeline_, timeline_.branch(), step, maker_.book(), words_);
 }
 
 void Page::changeStructure() {
     maker_.changeBookmarks();
-    // What the reader has just done is told at once.
-    if (isPlaying_)
-        tellNext();
     touch();
 }
 
-/// How many events can be shown: a story ends where its author chose, until the reader continues.
+/// How many events can be shown: an exported run ends where its author chose, until the reader continues.
 raft::EventIndex Page::limit() const {
     if (timeline_.branch() == narrated_ && (settings_.watchOnly || !goesOn_))
         return end_;
@@ -182,26 +183,8 @@ void Page::play() {
         isPlaying_ = true;
     }
     playedFrom_ = timeline_.moment().events;
-    // What stands there has been read.
-    said_.held = maker_.narration(false);
-    if (timeline_.moment().events == 0)
-        said_.held->sentence = said_.held->brief = said_.beginning;
-    told_ = maker_.narration(true).sentence;
-    toldStays_ = 0;
     news_.clear();
     touch();
-}
-
-/// Shows the latest sentence, if it is a new one, for as long as it takes to read.
-void Page::tellNext() {
-    Narration texts = maker_.narration(true);
-    if (texts.sentence == told_)
-        return;
-    told_ = texts.sentence;
-    if (readingTime(texts.sentence) > kLongestSentence && !texts.brief.empty())
-        texts.sentence = texts.brief;
-    toldStays_ = readingTime(texts.sentence);
-    said_.held = std::move(texts);
 }
 
 void Page::setSpeed(double speed) {
@@ -220,7 +203,6 @@ void Page::toggle() {
 
 void Page::pause() {
     isPlaying_ = false;
-    said_.held.reset();
     touch();
 }
 
@@ -243,8 +225,6 @@ bool Page::tick(double seconds) {
         news_.clear();
     const bool hadGoal = playback_.hasGoal();
     const Halt halt = playback_.advance(seconds, someEvents()).halt;
-    if (toldStays_ -= seconds; toldStays_ <= 0)
-        tellNext();
     touch();
     if (halt == Halt::arrived)
         hasArrived_ = true;
@@ -253,7 +233,8 @@ bool Page::tick(double seconds) {
     if (hadGoal)
         return true;
     if (timeline_.moment().events >= limit()) {
-        timeline_.seek(limit());
+        if (timeline_.moment().events > limit())
+            timeline_.seek(limit());
         rest(true);
     } else if (timeline_.nextTime() == raft::kNever) {
         rest(false);
@@ -261,7 +242,7 @@ bool Page::tick(double seconds) {
     return true;
 }
 
-/// Pauses where the story ends, or where nothing happens by itself.
+/// Pauses where the exported run ends, or where nothing happens by itself.
 void Page::rest(bool isAtEnd) {
     pause();
     const bool isOver = timeline_.nextTime() == raft::kNever;
@@ -416,14 +397,14 @@ bool Page::redo() {
 std::string Page::sentence() {
     if (look_.options.lesson.isAsking)
         return narrationOfQuestion(words_).sentence;
-    const std::string told = timeline_.moment().events == 0 ? said_.beginning
-                             : said_.held                   ? said_.held->sentence
-                                                            : maker_.narration(false).sentence;
+    const std::string told = said_.story                      ? said_.story->sentence
+                             : timeline_.moment().events == 0 ? said_.beginning
+                                                              : maker_.narration(false).sentence;
     return beforeSentence(maker_.caption(), told, words_);
 }
 
 std::optional<RuleNote> Page::rule() {
-    const Narration narration = said_.held ? *said_.held : maker_.narration(false);
+    const Narration narration = said_.story ? *said_.story : maker_.narration(false);
     if (!narration.followed)
         return std::nullopt;
     return RuleNote{narration.rule, words_.translated(raft::ruleText(*narration.followed).sentence)};

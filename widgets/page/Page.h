@@ -19,7 +19,7 @@ namespace scene {
 struct PageSettings {
     /// The narrated branch; empty for the first one.
     std::string branch{};
-    /// The event counts at which the page begins and its story ends; none for the whole run.
+    /// The event counts at which the exported run begins and ends; none for the whole run.
     std::optional<raft::EventIndex> from{};
     std::optional<raft::EventIndex> to{};
     double speed = kOpeningSpeed;
@@ -70,7 +70,7 @@ public:
     [[nodiscard]] bool isPlaying() const { return isPlaying_; }
     /// How many events lead up to just after the one that the sentence is about.
     [[nodiscard]] raft::EventIndex eventsTold() const {
-        return std::min(said_.held ? said_.held->events : raft::kNoEvent, timeline_.moment().events);
+        return said_.story && said_.story->events > 0 ? said_.story->events : timeline_.moment().events;
     }
     /// How many events can be seen now.
     [[nodiscard]] raft::EventIndex events() const { return std::min(limit(), timeline_.history().known()); }
@@ -136,7 +136,7 @@ public:
     /// Lets `add` start a branch at the present moment and fill it, then shows that moment in the new branch. If it
     /// fails, the branch is removed.
     raft::Expected<void> addFuture(const std::function<raft::Expected<void>(raft::Timeline&)>& add);
-    /// Lets the run continue past the end of its story.
+    /// Lets the run continue past the end that its author chose.
     void goOn() { goesOn_ = true; }
     /// Partitions the servers along a line on the stage. Returns why that is impossible; empty on success.
     std::string partition(std::vector<Point> line);
@@ -172,7 +172,6 @@ private:
     [[nodiscard]] raft::EventIndex limit() const;
     [[nodiscard]] std::optional<Stretch> span() const;
     void rest(bool isAtEnd);
-    void tellNext();
 
     PageSettings settings_;
     const Words& words_;
@@ -197,9 +196,6 @@ private:
     std::string news_;
     /// How long that message has been visible during playback, in seconds.
     double newsAge_ = 0;
-    /// During playback: the whole sentence that `said_.held` stands for, and the seconds for which that still stays.
-    std::string told_;
-    double toldStays_ = 0;
     Point logsMoved_;
     std::optional<Sheet> sheet_;
 };

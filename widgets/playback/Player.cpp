@@ -73,7 +73,7 @@ void Player::advance(double seconds) {
     }
     if (!session_.playback().hasGoal())
         measure(seconds, static_cast<double>(session_.cluster().now() - start) / kMicroseconds,
-                isIdle ? static_cast<double>(progress.wanted) / kMicroseconds : wanted);
+                isIdle || progress.waitsForReader ? static_cast<double>(progress.wanted) / kMicroseconds : wanted);
 }
 
 void Player::playTo(raft::EventIndex events, double longest, double slower) {
@@ -132,6 +132,7 @@ void Player::rest() {
 
 void Player::pause() {
     waitsAt_.reset();
+    session_.stopPlayingAt({});
     if (std::exchange(playing_, false))
         session_.conclude();
     runClock();

@@ -25,6 +25,8 @@ public:
 
     /// True from play() to pause(), even while held.
     [[nodiscard]] bool isPlaying() const { return playing_; }
+    /// Whether the story is told in place of the last event: while it plays, and where it was paused.
+    [[nodiscard]] bool tellsStory() const { return playing_ || session_.playback().hasPlayedHere(); }
     [[nodiscard]] bool isHeld() const { return !holders_.isEmpty(); }
     /// The chosen speed: seconds of logical time per second of wall time.
     [[nodiscard]] double speed() const { return pace().speed(); }

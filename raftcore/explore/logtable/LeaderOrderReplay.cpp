@@ -37,11 +37,12 @@ bool LeaderOrderReplay::advance() {
     const TermPlan& plan = termPlans_[chapters_.size()];
     if (!run_.elect(plan.leader, plan.term, votersFor(plan)))
         return false;
+    Text elected = run_.witness().captions.back().text;
     for (std::size_t i = 0; i < plan.commands; ++i) {
         if (!run_.submit(plan.leader))
             return false;
     }
-    Chapter chapter{plan, run_.witness().captions.back(), {}, {}};
+    Chapter chapter{plan, std::move(elected), run_.witness().captions.back(), {}, {}};
     for (const ServerId id : cluster().servers()) {
         if (plan.lengths[id - std::size_t{1}] == 0)
             continue;
@@ -58,10 +59,12 @@ bool LeaderOrderReplay::advance() {
 Text LeaderOrderReplay::summaryOf(std::size_t first, std::size_t end) const {
     const TermPlan& plan = chapters_[first].plan;
     if (end - first == 1) {
-        return {plan.commands == 0   ? QT_TRANSLATE_NOOP("text", "%1 leads term %2.")
-                : plan.commands == 1 ? QT_TRANSLATE_NOOP("text", "%1 leads term %2 and takes one command.")
-                                     : QT_TRANSLATE_NOOP("text", "%1 leads term %2 and takes %3 commands."),
-                {cluster().nameOf(plan.leader), number(plan.term), number(plan.commands)}};
+        Text text = chapters_[first].elected;
+        if (plan.commands > 0)
+            addSentences(text, {plan.commands == 1 ? QT_TRANSLATE_NOOP("text", "%1 takes one command.")
+                                                   : QT_TRANSLATE_NOOP("text", "%1 takes %2 commands."),
+                                {cluster().nameOf(plan.leader), number(plan.commands)}});
+        return text;
     }
     std::vector<std::string> leaders;
     for (std::size_t each = first; each < end; ++each)

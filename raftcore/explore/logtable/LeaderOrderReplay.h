@@ -24,6 +24,7 @@ private:
     /// What has happened in a term, for the scenes.
     struct Chapter {
         TermPlan plan;
+        Text elected;
         /// The last steps of the leader alone, and of the whole term.
         Caption led;
         Caption ended;

@@ -23,12 +23,12 @@ public:
         for (const Host& host : start.hosts())
             before_.push_back(seenOf(host.id()));
         if (!witness.repairs.empty())
-            story_ = captionOf(witness.repairs, start);
+            account_ = captionOf(witness.repairs, start);
         replay(witness, now_, [this](const Event& event) { note(event); });
         tellDeletions();
     }
 
-    [[nodiscard]] const Text& story() const { return story_; }
+    [[nodiscard]] const Text& account() const { return account_; }
     [[nodiscard]] bool hasElection() const { return hasElection_; }
     [[nodiscard]] bool hasCaughtUp() const { return hasCaughtUp_; }
     [[nodiscard]] bool hasOlderTermCommit() const { return hasOlderTermCommit_; }
@@ -50,7 +50,7 @@ private:
     }
 
     void tell(const char* sentence, std::vector<std::string> arguments) {
-        addSentences(story_, {sentence, std::move(arguments)});
+        addSentences(account_, {sentence, std::move(arguments)});
     }
 
     void note(const Event& event) {
@@ -131,7 +131,7 @@ private:
         }
         if (!isCommitted(now_, wanted.index, wanted.term) || std::exchange(hasCommitted_, true))
             return;
-        if (story_.empty())
+        if (account_.empty())
             tell(QT_TRANSLATE_NOOP("text", "Only messages have to arrive, and disks to write."), {});
         tell(QT_TRANSLATE_NOOP("text", "%1 then commits the entry."), {name});
     }
@@ -151,7 +151,7 @@ private:
     Cluster now_;
     /// In the order of the hosts.
     std::vector<Seen> before_;
-    Text story_;
+    Text account_;
     ServerSet deleted_;
     ServerId deleter_ = 0;
     bool hasElection_ = false;
@@ -182,7 +182,7 @@ Text briefOfRun(const Goal& goal, Precondition first, std::size_t steps) {
 Needs needsOf(const Cluster& cluster, const Goal& goal, const Shared<Witness>& witness) {
     const RunReader run(cluster, goal, *witness);
     const auto* wins = std::get_if<goal::Wins>(&goal);
-    Needs needs{{Certainty::yes, wins ? wins->server : 0, {}, run.story(), {}, witness}, {}, run.hasElection()};
+    Needs needs{{Certainty::yes, wins ? wins->server : 0, {}, run.account(), {}, witness}, {}, run.hasElection()};
     if (!witness->repairs.empty())
         needs.first = Precondition::repairs;
     else if (run.hasCaughtUp())
@@ -195,16 +195,6 @@ Needs needsOf(const Cluster& cluster, const Goal& goal, const Shared<Witness>& w
     if (needs.first == Precondition::repairs && run.hasCaughtUp())
         needs.claim.brief = QT_TRANSLATE_NOOP("text", "Yes, after repairs and catching up");
     return needs;
-}
-
-void addSentences(Text& text, Text more) {
-    if (text.empty()) {
-        text = std::move(more);
-    } else if (!more.empty()) {
-        const std::vector<Text> rest = std::exchange(more.next, {});
-        text.next.push_back(std::move(more));
-        text.next.insert(text.next.end(), rest.begin(), rest.end());
-    }
 }
 
 Text sentenceOf(const Error& error) {

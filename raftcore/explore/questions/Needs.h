@@ -20,9 +20,6 @@ struct Needs {
 /// Reads a run that begins with this cluster. The goal is about an election or an entry.
 Needs needsOf(const Cluster& cluster, const Goal& goal, const Shared<Witness>& witness);
 
-/// Adds sentences to a text, which may be empty.
-void addSentences(Text& text, Text more);
-
 /// An error as a sentence.
 Text sentenceOf(const Error& error);
 

@@ -21,7 +21,6 @@ struct ReasonCaption {
 
 /// The most important first.
 constexpr auto kReasonCaptions = std::to_array<ReasonCaption>({
-    {Reason::electionWon, QT_TRANSLATE_NOOP("text", "%1 wins the election, and leads term %3.")},
     {Reason::commitAdvanced, QT_TRANSLATE_NOOP("text", "%1 commits index %4."), of::Commit::after},
     {Reason::snapshotInstalled, QT_TRANSLATE_NOOP("text", "%1 installs %2's snapshot up to index %4."),
      of::Installed::lastIncludedIndex},
@@ -119,8 +118,15 @@ std::string namesIn(const ServerSet& servers, const Cluster& cluster) {
            cluster.nameOf(last);
 }
 
-Text captionOf(const Step& step, const std::vector<Because>& reasons, const Cluster& after) {
-    Text text = captionOfEffect(step, reasons, after);
+Text captionOf(const Step& step, const std::vector<Because>& reasons, const std::vector<StoryStep>& told,
+               const Cluster& after) {
+    Text text;
+    for (const StoryStep& each : told) {
+        if (each.kind == StoryKind::leader || (each.kind == StoryKind::committed && step.kind == StepKind::delivery))
+            addSentences(text, {each.text.source.c_str(), each.text.arguments});
+    }
+    if (text.empty())
+        text = captionOfEffect(step, reasons, after);
     if (std::any_of(reasons.begin(), reasons.end(),
                     [](const Because& each) { return each.reason == Reason::ruleLeftOut; }))
         text.next.push_back(QT_TRANSLATE_NOOP("text", "A rule is left out here."));

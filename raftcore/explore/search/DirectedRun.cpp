@@ -4,6 +4,7 @@
 #include "raftcore/explain/Reach.h"
 #include "raftcore/explore/search/Captions.h"
 #include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/Elections.h"
 
 namespace raft::explore {
 
@@ -78,8 +79,11 @@ bool DirectedRun::elect(ServerId candidate, Term term, const ServerSet& asked) {
     // A file can start servers billions of terms apart.
     constexpr Term kMostTimeouts = 1'000;
     const auto termOf = [this](ServerId id) { return cluster_.server(id).persistent.currentTerm; };
+    Text text;
+    // A leader has no election timer.
+    if (termOf(candidate) < term && cluster_.server(candidate).role == Role::leader)
+        text = {QT_TRANSLATE_NOOP("text", "%1 crashes and restarts."), {cluster_.nameOf(candidate)}};
     for (Term reached = termOf(candidate); reached < term; ++reached) {
-        // A leader has no election timer.
         if (cluster_.server(candidate).role == Role::leader &&
             !(act(action::Stop{candidate}) && act(action::Restart{candidate})))
             return false;
@@ -96,11 +100,10 @@ bool DirectedRun::elect(ServerId candidate, Term term, const ServerSet& asked) {
             voters.insert(id);
     }
     const bool wins = cluster_.server(candidate).role == Role::leader;
-    caption({!wins                ? QT_TRANSLATE_NOOP("text", "%1 campaigns in term %3, and gets too few votes.")
-             : voters.empty()     ? QT_TRANSLATE_NOOP("text", "%1 wins the election, and leads term %3.")
-             : voters.size() == 1 ? QT_TRANSLATE_NOOP("text", "%1 wins term %3 with the vote of %2.")
-                                  : QT_TRANSLATE_NOOP("text", "%1 wins term %3 with the votes of %2."),
-             {cluster_.nameOf(candidate), explaining::namesOf(voters, cluster_), number(term)}});
+    addSentences(text, wins ? story::victoryText(cluster_, candidate, voters)
+                            : Text(QT_TRANSLATE_NOOP("text", "%1 campaigns in term %3, and gets too few votes."),
+                                   {cluster_.nameOf(candidate), {}, number(term)}));
+    caption(std::move(text));
     return wins;
 }
 

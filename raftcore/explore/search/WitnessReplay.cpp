@@ -61,21 +61,22 @@ bool WitnessReplay::act(const Action& action) {
     if (!record)
         return false;
     witness_.actions.push_back(std::move(placed));
-    reasons_.insert(reasons_.end(), event.reasons.begin(), event.reasons.end());
-    note(*record);
+    note(event);
     return true;
 }
 
 void WitnessReplay::next() {
     Event event;
-    const EventRecord record = cluster_.step(&event, Extent::withoutChanges);
-    reasons_.insert(reasons_.end(), event.reasons.begin(), event.reasons.end());
-    note(record);
+    cluster_.step(&event, Extent::withoutChanges);
+    note(event);
 }
 
-void WitnessReplay::note(const EventRecord& record) {
+void WitnessReplay::note(const Event& event) {
+    reasons_.insert(reasons_.end(), event.reasons.begin(), event.reasons.end());
     if (std::holds_alternative<goal::Broken>(goal_))
-        safety_.observe(cluster_, record);
+        safety_.observe(cluster_, event.record);
+    if (narrator_)
+        narrator_->observe(event, cluster_, safety_, told_);
     // Other conditions may hold in the middle of a step, where a search does not look.
     const auto* condition = std::get_if<Condition>(&goal_);
     if (condition ? condition->is<condition::Deleted>() : std::holds_alternative<goal::Commits>(goal_))
@@ -253,6 +254,7 @@ void WitnessReplay::settle(std::size_t step) {
 
 bool WitnessReplay::execute(const Plan& plan) {
     plan_ = plan;
+    narrator_.emplace(cluster_);
     times_ = timesOf(plan);
     deliveries_.assign(plan.size(), 0);
     if (!isReached_)
@@ -263,6 +265,7 @@ bool WitnessReplay::execute(const Plan& plan) {
         if (isReached_)
             return false;
         reasons_.clear();
+        told_.clear();
         if (const Formula* formula = formulaOf(goal_)) {
             counts_ = countsNow(*formula);
             step_ = plan[step];
@@ -275,7 +278,8 @@ bool WitnessReplay::execute(const Plan& plan) {
         // Two captions cannot share a moment, and a silence may have no event.
         if (!witness_.captions.empty() && witness_.captions.back().events == cluster_.eventCount())
             act(action::SetWeather{});
-        witness_.captions.push_back({cluster_.eventCount(), cluster_.now(), captionOf(plan[step], reasons_, cluster_)});
+        witness_.captions.push_back(
+            {cluster_.eventCount(), cluster_.now(), captionOf(plan[step], reasons_, told_, cluster_)});
     }
     witness_.steps = plan.size();
     return true;

@@ -5,6 +5,7 @@
 #include "raftcore/explore/model/Goal.h"
 #include "raftcore/explore/model/Step.h"
 #include "raftcore/explore/search/Witness.h"
+#include "raftcore/story/Narrator.h"
 
 // Executes the steps of a search in a real Cluster, with ordinary actions.
 
@@ -53,7 +54,7 @@ private:
     // WitnessReplay.cpp
     bool act(const Action& action);
     void next();
-    void note(const EventRecord& record);
+    void note(const Event& event);
     [[nodiscard]] bool holdsNow() const;
     Formula::Counts countsNow(const Formula& formula) const;
     [[nodiscard]] std::vector<Time> timesOf(const Plan& plan) const;
@@ -84,6 +85,9 @@ private:
     std::uint64_t dispatched_ = 0;
     /// Why things were done in the present step.
     std::vector<Because> reasons_;
+    /// What the story says about it.
+    std::optional<Narrator> narrator_;
+    std::vector<StoryStep> told_;
     /// For a goal that is a formula: the present step, its server before it, and the counts of the earlier steps.
     Step step_{};
     std::optional<ServerState> before_;

@@ -92,4 +92,18 @@ std::string eventJson(const Event& event, const Cluster& after) {
                       {"text", explainBriefly(event, after).english()}});
 }
 
+std::string storyStepJson(const StoryStep& step) {
+    Json commands = Json::array();
+    for (const IndexedEntry& each : step.commands) {
+        if (const Command* command = each.entry.command(); command && command->isNamed())
+            commands.push_back(command->text());
+    }
+    return onOneLine({{"event", step.event},
+                      {"time", step.time},
+                      {"kind", storyKindName(step.kind)},
+                      {"text", step.text.english()},
+                      {"servers", step.servers},
+                      {"commands", std::move(commands)}});
+}
+
 } // namespace raft

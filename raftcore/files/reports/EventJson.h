@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/simulation/Cluster.h"
+#include "raftcore/story/StoryStep.h"
 
 #include <string>
 
@@ -13,5 +14,8 @@ namespace raft {
 /// microseconds, absent values null. A change of `log` gives `{"index", "term"}` of the last entry, one of
 /// `electionTimer` the time left; `nextIndex` and `matchIndex` name the other server as `peer`, `keys` the `key`.
 std::string eventJson(const Event& event, const Cluster& after);
+
+/// A step of a story as a JSON object on one line.
+std::string storyStepJson(const StoryStep& step);
 
 } // namespace raft

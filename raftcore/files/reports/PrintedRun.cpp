@@ -49,14 +49,17 @@ std::string requestsText(const Cluster& cluster) {
 
 } // namespace
 
-PrintedRun::PrintedRun(Output output, bool checks, const ClusterConfiguration& configuration, Ending ending)
-    : output_(output)
+PrintedRun::PrintedRun(Settings settings, const ClusterConfiguration& configuration, Ending ending)
+    : output_(settings.output)
+    , checks_(settings.check)
     , ending_(ending)
-    , printsEvents_(output == Output::text || output == Output::json)
+    , printsEvents_(output_ == Output::text || output_ == Output::json)
     , cluster_(configuration)
     , seed_(configuration.seed) {
-    if (checks)
+    if (settings.check || settings.story)
         safety_.emplace(cluster_);
+    if (settings.story)
+        narrator_.emplace(cluster_);
     for (const Host& host : cluster_.hosts())
         nameWidth_ = std::max(nameWidth_, cluster_.nameOf(host.id()).size());
 }
@@ -91,10 +94,11 @@ void PrintedRun::continueFrom(const Timeline& timeline, bool hasFailed) {
 void PrintedRun::run() {
     Event event;
     NextStep next = nextFault(cluster_, seed_);
+    const Extent extent = narrator_ ? Extent::withoutChanges : Extent::full;
     while (cluster_.eventCount() < ending_.events && timeOfNext(cluster_, next) <= ending_.time &&
            !std::ferror(stdout)) {
         // Record the event in full only to print it: that takes most of the time.
-        note(doNext(cluster_, next, printsEvents_ ? &event : nullptr), cluster_, event);
+        note(doNext(cluster_, next, printsEvents_ ? &event : nullptr, extent), cluster_, event);
         next = nextFault(cluster_, seed_);
     }
     if (ending_.isByTime() && ending_.time >= cluster_.now() && ending_.time <= timeOfNext(cluster_, next))
@@ -102,6 +106,10 @@ void PrintedRun::run() {
 }
 
 void PrintedRun::printEnd() {
+    if (narrator_ && safety_) {
+        narrator_->finish(cluster_, *safety_, steps_);
+        return printSteps();
+    }
     if (output_ == Output::state)
         print(stateJson(cluster_, safety_ ? std::optional(violations()) : std::nullopt) + "\n");
     if (output_ == Output::text)
@@ -115,11 +123,11 @@ void PrintedRun::printEnd() {
 bool PrintedRun::conclude() {
     if (safety_)
         safety_->conclude(cluster_);
-    return safety_ && safety_->isUnknown();
+    return checks_ && safety_ && safety_->isUnknown();
 }
 
 std::vector<Violation> PrintedRun::violations() const {
-    if (!safety_)
+    if (!checks_ || !safety_)
         return {};
     return {safety_->violations().begin(), safety_->violations().end()};
 }
@@ -127,8 +135,23 @@ std::vector<Violation> PrintedRun::violations() const {
 void PrintedRun::note(const EventRecord& record, const Cluster& after, const Event& event) {
     if (safety_)
         safety_->observe(after, record);
-    if (printsEvents_)
+    if (narrator_ && safety_) {
+        narrator_->observe(event, after, *safety_, steps_);
+        printSteps();
+    } else if (printsEvents_) {
         printEvent(event, after);
+    }
+}
+
+void PrintedRun::printSteps() {
+    for (const StoryStep& step : steps_) {
+        if (output_ == Output::json)
+            print(storyStepJson(step) + "\n");
+        else
+            printLine(rightAligned(number(step.event), 6) + "  " + rightAligned(seconds(step.time), 12) + "  " +
+                      step.text.english());
+    }
+    steps_.clear();
 }
 
 void PrintedRun::printEvent(const Event& event, const Cluster& after) {

@@ -3,6 +3,7 @@
 
 #include "raftcore/check/Safety.h"
 #include "raftcore/history/Timeline.h"
+#include "raftcore/story/Narrator.h"
 
 #include <map>
 
@@ -35,13 +36,22 @@ public:
         }
     };
 
-    PrintedRun(Output output, bool checks, const ClusterConfiguration& configuration, Ending ending);
+    struct Settings {
+        Output output = Output::text;
+        /// Check the properties of Figure 3 after every event.
+        bool check = false;
+        /// With `text` or `json`: print the steps of the story in place of the events.
+        bool story = false;
+    };
+
+    PrintedRun(Settings settings, const ClusterConfiguration& configuration, Ending ending);
     /// Prints and checks the events that the timeline computes from now on. `shared` maps each branch that has to run
     /// to the number of its events that also belong to the wanted branch; all later ones are ignored.
     void follow(Timeline& timeline, std::map<std::string, EventIndex> shared);
     /// Takes over the timeline's current state, then runs forward or rewinds to the end of this run. A failed run stays
     /// where it is.
     void continueFrom(const Timeline& timeline, bool hasFailed);
+    void endAfter(EventIndex events) { ending_.events = events; }
     void run();
     [[nodiscard]] const Cluster& cluster() const { return cluster_; }
 
@@ -55,17 +65,23 @@ private:
     void note(const EventRecord& record, const Cluster& after, const Event& event);
 
     void printEvent(const Event& event, const Cluster& after);
+    void printSteps();
     /// Prints one line per request: start and end time, client and server, and the outcome.
     void printClients();
     void printSummary();
 
     Output output_;
+    bool checks_;
     Ending ending_;
     bool printsEvents_;
     Cluster cluster_;
     /// The seed for random faults.
     std::uint64_t seed_;
+    /// A story needs it, too.
     std::optional<Safety> safety_;
+    std::optional<Narrator> narrator_;
+    /// Told, and not yet printed.
+    std::vector<StoryStep> steps_;
     std::size_t nameWidth_ = 0;
     /// The branch being computed, and how many of its events also belong to the wanted branch.
     std::optional<BranchId> followed_;

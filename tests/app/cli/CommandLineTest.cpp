@@ -62,6 +62,23 @@ TEST(CommandLine, ARuleIsLeftOutAndTheCheckNamesWhatBreaks) {
         << wrong.errors.constData();
 }
 
+TEST(CommandLine, TheStoryIsPrintedAsTextAndAsJson) {
+    const QList<QByteArray> lines = run("simulate minority-leader --story").lines();
+    const QList<QByteArray> steps = run("simulate minority-leader --story --json").lines();
+    const QList<QByteArray> events = run("simulate minority-leader --json").lines();
+    ASSERT_EQ(steps.size(), lines.size());
+    QJsonObject lost;
+    for (qsizetype i = 0; i < steps.size(); ++i) {
+        const QJsonObject step = object(steps[i]);
+        EXPECT_EQ(step.keys(), QStringList({"commands", "event", "kind", "servers", "text", "time"}));
+        EXPECT_TRUE(lines[i].endsWith(step["text"].toString().toUtf8()));
+        EXPECT_EQ(step["time"], object(events.value(step["event"].toInt()))["time"]);
+        lost = step["kind"] == "lost" ? step : lost;
+    }
+    EXPECT_EQ(lost["commands"], QJsonArray{"set x 9"});
+    EXPECT_EQ(run("simulate minority-leader --story --quiet").status, 2);
+}
+
 TEST(CommandLine, ChecksTheLogOfAnotherRaft) {
     const QString path = QDir::temp().filePath(QStringLiteral("raftarium-two-votes.log"));
     const QString junit = path + QStringLiteral(".xml");
@@ -404,8 +421,8 @@ TEST(Simulate, PrintsOneLinePerViolationAndExitsWithOne) {
     // Two logs that no correct run can produce: both have index 1 of term 1, but the entries differ.
     arguments.configuration.servers[0].log = {{1, raft::Shared(*raft::Command::parse("set x 1"))}};
     arguments.configuration.servers[1].log = {{1, raft::Shared(*raft::Command::parse("set x 2"))}};
-    arguments.output = raftarium::Output::state;
-    arguments.check = true;
+    arguments.printed.output = raftarium::Output::state;
+    arguments.printed.check = true;
     testing::internal::CaptureStdout();
     testing::internal::CaptureStderr();
 

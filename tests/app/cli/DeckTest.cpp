@@ -135,7 +135,7 @@ TEST_F(Decks, ALectureHasAPictureForEachSlideAndKeepsItsOwn) {
     expectWritten("a.pdf");
 }
 
-TEST_F(Decks, ARunWithoutCaptionsIsToldByItsKeyMoments) {
+TEST_F(Decks, ARunWithoutCaptionsIsToldByItsStory) {
     use(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3, "seed": 1}, "actions": []})", "in.raft");
     expectWritten("a.pptx", "--stills --size 320x180 --to 1s");
     const qsizetype slides = members(R"(slides/slide\d+.xml$)").size();
@@ -143,9 +143,9 @@ TEST_F(Decks, ARunWithoutCaptionsIsToldByItsKeyMoments) {
     for (qsizetype i = 2; i <= slides; ++i)
         told += placeholdersOf(QString("slides/slide%1.xml").arg(i)).value(1) + "|";
 
-    EXPECT_TRUE(told.contains(QRegularExpression("election.*Its election timer ran out.*\\|S2 gets votes.*\\|.*a "
-                                                 "majority. It does not wait[^|]*\\|All running servers follow S2")))
-        << told.toStdString();
+    EXPECT_EQ(told.toStdString(),
+              "S2 hears from no leader, and asks for votes in term 1.|S3 asks for votes in term 1, too.|"
+              "S2 wins term 1 with the vote of S1.|S2 leads term 1.|");
     EXPECT_EQ(write("p-%d.png", "--size 320x180 --to 1s").lines().size(), slides - 1);
 }
 
@@ -156,8 +156,7 @@ TEST_F(Decks, RivalsAreToldAndTheirFigureFitsOnAPage) {
     expectWritten("a.vtt", "--to 1200ms");
     expectWritten("a.png", "--to 1200ms --content figure --size column");
 
-    EXPECT_NE(raft::loadFile(path("a.vtt").toStdString())->find("Several candidates in term 2: S1, S5"),
-              std::string::npos);
+    EXPECT_NE(raft::loadFile(path("a.vtt").toStdString())->find("asks for votes in term 2, too."), std::string::npos);
     const QImage figure(path("a.png"));
     EXPECT_LT(85 * figure.height() / figure.width(), 230) << "millimetres";
 }

@@ -71,10 +71,21 @@ TEST_F(TeachersFiles, HandoutsHaveTheProseEveryEndingAndCaptionsAsTyped) {
     }
 }
 
-TEST_F(TeachersFiles, AReleasedLectureTellsTheSame) {
+TEST_F(TeachersFiles, AReleasedLectureTellsItsTextsInTheSameOrder) {
     file = lecturePath("a466eb1.md");
     expectWritten("a.vtt");
-    EXPECT_EQ(bytesAt(path("a.vtt")).toStdString(), bytesAt(lecturePath("a466eb1.vtt")).toStdString());
+    // What the program says between the author's texts is free to change.
+    const auto authorsTexts = [typed = bytesAt(file)](const QByteArray& subtitles) {
+        QByteArrayList texts = subtitles.split('\n');
+        texts.removeIf([&typed](const QByteArray& line) {
+            return line.isEmpty() || !(typed.contains(line + '"') || typed.contains(line + '\n'));
+        });
+        texts.erase(std::unique(texts.begin(), texts.end()), texts.end());
+        return texts.join('\n').toStdString();
+    };
+    const std::string released = authorsTexts(bytesAt(lecturePath("a466eb1.vtt")));
+    EXPECT_GT(std::ranges::count(released, '\n'), 12);
+    EXPECT_EQ(authorsTexts(bytesAt(path("a.vtt"))), released);
 }
 
 TEST_F(TeachersFiles, MeanTheSameAfterPandoc) {

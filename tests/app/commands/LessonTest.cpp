@@ -603,7 +603,7 @@ TEST_F(LessonTest, AMistakeInALessonIsReportedWhileItIsWritten) {
     QTest::keyClicks(source, "evening");
 
     auto* findings = editor->findChild<QLabel*>("lessonFindings");
-    EXPECT_TRUE(tests::eventually([findings] { return findings->text().contains("line 6: "); }))
+    EXPECT_TRUE(tests::eventually([findings] { return findings->text().contains("line 8: "); }))
         << findings->text().toStdString();
     QTest::mouseClick(editor->findChild<QPushButton*>("tryLesson"), Qt::LeftButton);
     EXPECT_EQ(lessons().guide(), nullptr) << "such a lesson cannot be tried";

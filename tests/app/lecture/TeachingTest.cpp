@@ -91,10 +91,12 @@ TEST_F(Teaching, StoppingTheLeaderBringsAnElectionOnEveryScreen) {
         const raft::Term term = cluster().server(leader).persistent.currentTerm;
         key(Qt::Key_S);
         EXPECT_FALSE(cluster().findHost(leader)->isActive());
-        EXPECT_TRUE(window().player().isPlaying());
+        EXPECT_FALSE(window().player().isPlaying());
         EXPECT_TRUE(projected("presentedHeading").startsWith("What if?"));
-        EXPECT_EQ(projected("questionBoard"), "");
-        pass(400'000);
+        EXPECT_TRUE(projected("questionBoard").startsWith(QStringLiteral("S%1 crashes.").arg(leader)))
+            << projected("questionBoard").toStdString();
+        while (talk().hasOutcomeAhead())
+            key(Qt::Key_PageDown);
         EXPECT_TRUE(std::any_of(cluster().hosts().begin(), cluster().hosts().end(), [term](const raft::Host& each) {
             return each.server.state().persistent.currentTerm > term;
         }));

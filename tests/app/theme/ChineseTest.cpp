@@ -135,7 +135,7 @@ TEST_F(Chinese, StepsOfLessonsFallIntoStoryAndRequest) {
     for (const raft::Lesson& lesson : shippedLessons()) {
         for (const raft::LessonPart& part : lesson.parts) {
             for (const raft::LessonStep& step : part.steps) {
-                read(scene::storyOf(step), QString::number(lesson.number));
+                read(scene::proseOf(step), QString::number(lesson.number));
                 const std::string request = raft::partsOf(step).request;
                 EXPECT_EQ(request.starts_with("**") && request.ends_with("。"), step.action || step.goal) << step.text;
                 requests += request.empty() ? 0 : 1;

@@ -374,15 +374,18 @@ TEST_F(RowsInWindow, ConfigurationsAndSnapshotsAreNamedAsInThePaper) {
     EXPECT_TRUE(textsAtEnd(11, 0).contains(QRegularExpression("snapshot.last index \\d+, term 1")));
 }
 
-TEST_F(RowsInWindow, WhyStaysWithTheSentenceWhileHeartbeatsPass) {
+TEST_F(RowsInWindow, WhyStaysWithTheLatestStepWhileHeartbeatsPass) {
     electLeader();
     window().panels().bringUp("whyPanel");
     for (const bool plays : {true, false}) {
         key(Qt::Key_Space);
         ASSERT_EQ(window().player().isPlaying(), plays);
         waitForRefresh();
-        EXPECT_EQ(find<QLabel>("whySentence")->text(), window().sentence().text());
+        EXPECT_TRUE(find<QLabel>("whySentence")->text().contains("becomes leader")) << "the event of the latest step";
     }
+    key(Qt::Key_Right);
+    waitForRefresh();
+    EXPECT_EQ(find<QLabel>("whySentence")->text(), window().sentence().text());
 }
 
 TEST_F(RowsInWindow, AcceptingEntriesCitesTheSectionOnReplication) {
@@ -390,7 +393,7 @@ TEST_F(RowsInWindow, AcceptingEntriesCitesTheSectionOnReplication) {
     scene::Narration told;
     for (int step = 0; step < 40 && told.sentence.find("accepts") == std::string::npos; ++step) {
         key(Qt::Key_Right);
-        told = scene::narrationOf(session().timeline(), session().timeline().branch(), session().events(), false,
+        told = scene::narrationOf(session().timeline(), session().timeline().branch(), session().events(),
                                   window().workspace().book, {});
     }
 

@@ -100,8 +100,14 @@ void expectTrue(const Diagnosis& answer, const Cluster& now, const std::string& 
     EXPECT_FALSE(text.empty()) << place;
     EXPECT_EQ(tests::falseClaim(text, now), "") << place << ": " << text;
     EXPECT_EQ(tests::unknownName(text, {}, now, now), "") << place << ": " << text;
-    for (const char* promise : {" will ", "never", "as soon as", "can win", "commits it", "obody can"})
+    for (const char* promise : {" will ", "never", "as soon as", "can win", "commits it"})
         EXPECT_EQ(text.find(promise), std::string::npos) << place << ": " << text;
+    // The one exception is that nobody can be elected, so that is tried.
+    if (text.find("obody can") == std::string::npos)
+        return;
+    Cluster later = now;
+    for (int i = 0; i < 100 && later.nextEventTime() != kNever; ++i)
+        ASSERT_EQ(later.step().marks & mark::kLeader, 0) << place << ": " << text;
 }
 
 /// Asks everything there is to ask about a moment.

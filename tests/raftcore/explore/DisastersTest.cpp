@@ -103,7 +103,7 @@ TEST(Disasters, AreWrittenWith20MillisecondsBetweenSteps) {
         story += finding.witness->captions[step].text.english() + " ";
     }
     for (const char* part :
-         {"S1 asks for votes in term 1.", "crashes and restarts.", "wins the election, and leads term 1."})
+         {"S1 asks for votes in term 1.", "crashes and restarts.", "S2 wins term 1 with the vote of S1."})
         EXPECT_NE(story.find(part), std::string::npos) << story;
 }
 

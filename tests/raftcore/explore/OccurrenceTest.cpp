@@ -146,7 +146,7 @@ TEST(Occurrence, CountsElectionsCommandsAndFollowersAsSteps) {
 
     EXPECT_EQ(reply.brief.english(), "Yes, in 14 steps");
     EXPECT_EQ(reply.detail.english(), "3 elections, 7 commands, and followers accept entries 4 times");
-    EXPECT_EQ(reply.scenes.front().text.english(), "S3 leads term 1 and takes 2 commands.");
+    EXPECT_EQ(reply.scenes.front().text.english(), "S3 wins term 1 with the votes of S4 and S5. It takes 2 commands.");
 }
 
 TEST(Occurrence, UsesATermThatLeavesNoEntry) {

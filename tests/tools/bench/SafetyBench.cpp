@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/check/Safety.h"
+#include "raftcore/story/Narrator.h"
 
 #include <benchmark/benchmark.h>
 
@@ -29,5 +30,21 @@ void stepAndCheck(benchmark::State& state) {
     state.SetItemsProcessed(state.iterations());
 }
 BENCHMARK(stepAndCheck)->Arg(3)->Arg(5)->Arg(25)->Iterations(1'000'000);
+
+void stepCheckAndNarrate(benchmark::State& state) {
+    raft::Cluster cluster(steadyLoad(static_cast<std::size_t>(state.range(0))));
+    raft::Safety safety(cluster);
+    raft::Narrator narrator(cluster);
+    raft::Event event;
+    std::vector<raft::StoryStep> steps;
+    for (auto _ : state) {
+        safety.observe(cluster, cluster.step(&event, raft::Extent::withoutChanges));
+        narrator.observe(event, cluster, safety, steps);
+        steps.clear();
+    }
+    state.SetItemsProcessed(state.iterations());
+}
+BENCHMARK(stepCheckAndNarrate)->Arg(5)->Iterations(1'000'000);
+BENCHMARK(stepCheckAndNarrate)->Arg(5)->Iterations(10'000'000);
 
 } // namespace

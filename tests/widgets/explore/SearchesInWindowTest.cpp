@@ -71,7 +71,7 @@ TEST_F(SearchesInWindow, ShowMePlaysAWinAsABranchThatUndoTakesBack) {
     clickIn("questions", "showMe");
     goToLastCaption();
     EXPECT_EQ(cluster().leader(), other);
-    EXPECT_TRUE(session().caption().contains("wins the election"));
+    EXPECT_TRUE(session().caption().contains(QStringLiteral("S%1 wins term").arg(other)));
 
     activate();
     key(Qt::Key_Z, Qt::ControlModifier);

@@ -27,8 +27,8 @@ protected:
 
     [[nodiscard]] std::size_t slideNamed(const char* words) const {
         const auto& all = show_.slides();
-        const auto found =
-            std::find_if(all.begin(), all.end(), [words](const Slide& each) { return each.name.ends_with(words); });
+        const auto found = std::find_if(
+            all.begin(), all.end(), [words](const Slide& each) { return each.name.find(words) != std::string::npos; });
         EXPECT_NE(found, all.end()) << words;
         return found == all.end() ? 0 : static_cast<std::size_t>(found - all.begin());
     }
@@ -44,7 +44,7 @@ TEST_F(UncaptionedRun, IsTitledByItsSubjectUnlessItsFileHasATitleAsName) {
 }
 
 TEST_F(UncaptionedRun, PassesQuicklyOverTheHeartbeatsBeforeACrash) {
-    EXPECT_LE(lengthOf(show_.clip(slideNamed("S2 stops"), 10)), 40U);
+    EXPECT_LE(lengthOf(show_.clip(slideNamed("S2 crashes."), 10)), 40U);
 }
 
 TEST_F(UncaptionedRun, AsAFigureShowsTheWinningVotesAndExplainsTheServers) {
@@ -63,7 +63,7 @@ TEST_F(UncaptionedRun, AsAFigureShowsTheWinningVotesAndExplainsTheServers) {
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     const QByteArray figure = file.readAll();
 
-    for (const char* text : {">3 of 5 ✓<", "votes of 3 of", ">Leader<", ">Follower<", ">Candidate<", ">Stopped<"})
+    for (const char* text : {">3 of 5 ✓<", "wins term", ">Leader<", ">Follower<", ">Candidate<", ">Stopped<"})
         EXPECT_TRUE(figure.contains(text)) << text;
     EXPECT_TRUE(figure.contains(">(f) ") && !figure.contains(">(g) ")) << "six of its ten steps fit on a page";
 }

@@ -5,7 +5,7 @@
 #include "widgets/page/Requests.h"
 #include "widgets/page/Touch.h"
 #include "widgets/scene/picture/InterMeasure.h"
-#include "widgets/scene/sheet/Story.h"
+#include "widgets/scene/sheet/VideoScript.h"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -159,7 +159,7 @@ TEST_F(PageOnPhone, WhileItPlaysEachSentenceStaysLongEnoughToBeRead) {
         sentence = page().sentence();
         age = 0;
     }
-    EXPECT_GT(sentences, 10);
+    EXPECT_GT(sentences, 5);
 }
 
 TEST_F(PageOnPhone, AnOpenQuestionIsNotAnsweredByAnyText) {

@@ -50,7 +50,7 @@ TEST(LogOnStage, NumbersTheServersThatShowWhatIsWrong) {
     EXPECT_EQ(raft::wrongSteps(*timeline).size(), 2U);
 
     timeline->seek(5);
-    const Narration told = narrationOf(*timeline, timeline->branch(), 5, false, book, Words());
+    const Narration told = narrationOf(*timeline, timeline->branch(), 5, book, Words());
     EXPECT_EQ(told.followed, raft::Rule::requestVoteReceiver2) << "the rule that was broken";
 }
 

@@ -51,6 +51,36 @@ TEST(PlaybackTest, RushesThroughHeartbeatsAndNotThroughWhatHappens) {
     EXPECT_GT(time.late, 0.5) << "two messages, at a fiftieth of the real speed, take longer than half a second";
 }
 
+TEST(PlaybackTest, EachStepOfTheStoryStaysUntilItIsRead) {
+    for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+        raft::Timeline timeline(raft::ClusterConfiguration::ofSize(5, seed));
+        Playback playback(timeline);
+        std::vector<std::pair<std::string, double>> stays;
+        for (int frame = 0; frame * kFrame < 40; ++frame) {
+            playback.advance(kFrame, [] { return true; });
+            const StoryLine::Line line = playback.line();
+            if (const std::string text = line.isStanding ? "" : line.text.english();
+                stays.empty() || stays.back().first != text)
+                stays.emplace_back(text, 0);
+            stays.back().second += kFrame;
+        }
+        ASSERT_GE(stays.size(), 3U) << "seed " << seed;
+        for (const auto& [text, seconds] : stays)
+            EXPECT_TRUE(text.empty() || seconds >= StoryLine::kShortestStep) << "seed " << seed << ": " << text;
+        EXPECT_TRUE(playback.line().isStanding);
+        EXPECT_NE(playback.line().text.english().find(" leads term "), std::string::npos);
+    }
+}
+
+TEST(PlaybackTest, AChosenSpeedWaitsForNoReader) {
+    raft::Timeline timeline(raft::ClusterConfiguration::ofSize(5, 1));
+    Playback playback(timeline);
+    playback.pace().setSpeed(1);
+    for (int frame = 0; frame < 60; ++frame)
+        EXPECT_FALSE(playback.advance(kFrame, [] { return true; }).waitsForReader);
+    EXPECT_NEAR(static_cast<double>(timeline.moment().time), 1e6, 1e3);
+}
+
 TEST(PlaybackTest, ShowsInstantaneousEventsSlowly) {
     raft::Timeline timeline(raft::ClusterConfiguration::ofSize(3, 1));
     const raft::EventIndex candidate = *timeline.next(0, raft::EventFilter{raft::mark::kElection}) + 1;

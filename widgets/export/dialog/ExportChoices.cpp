@@ -468,7 +468,7 @@ void ExportChoices::applyChoices() {
             moments->parentWidget()->setVisible(content_->currentIndex() == kSpaceTime || each_->currentIndex() > 0);
     }
     if (kind_ == Kind::video) {
-        // A story gives each event its own time, and each caption as long as it takes to read.
+        // A video of the story gives each event its own time, and each caption as long as it takes to read.
         const bool isStory = videoContent_->currentIndex() == 0;
         pauses_->setVisible(!isStory);
         logs_->setVisible(chosenLayout() == scene::Layout::ring);
@@ -546,7 +546,7 @@ bool ExportChoices::isSeries() const {
 void ExportChoices::fillStretch(ExportSettings& settings) const {
     const raft::Timeline& timeline = session_.timeline();
     settings.branch = timeline.tree().nameOf(timeline.branch());
-    // A story that starts at the beginning of the run may skip the first election.
+    // A video that starts at the beginning of the run may skip the first election.
     if (from_->currentIndex() > 0)
         settings.from = place(*from_);
     settings.to = place(*to_);

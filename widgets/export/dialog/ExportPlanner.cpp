@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/dialog/ExportPlanner.h"
+#include "widgets/export/ExportSteps.h"
 
 #include "widgets/export/Export.h"
 #include "widgets/export/FigureSheet.h"
@@ -22,7 +23,7 @@ constexpr int kSettling = 120;
 raft::Expected<scene::Sheet> pictureIn(PlannedExport& plan, const ExportProgress& goesOn) {
     ExportSource& source = *plan.source;
     if (plan.isSeries && plan.settings.each == ExportEach::bookmark) {
-        if (auto marked = bookmarkKeyMoments(source, plan.settings, goesOn); !marked)
+        if (auto marked = bookmarkSteps(source, goesOn); !marked)
             return tl::unexpected(marked.error());
     }
     const std::vector<raft::Moment> captions = source.bookmarked();
@@ -52,8 +53,8 @@ raft::Expected<void> planRun(PlannedExport& plan, const ExportProgress& goesOn) 
         return tl::unexpected(source.error());
     plan.source = std::move(*source);
     if (plan.format.kind == ExportKind::video)
-        return videoOf(*plan.source, plan.settings, plan.format, goesOn).map([&plan](scene::Story&& story) {
-            plan.clips.all.push_back({plan.source.get(), std::move(story)});
+        return videoOf(*plan.source, plan.settings, plan.format, goesOn).map([&plan](scene::VideoScript&& script) {
+            plan.clips.all.push_back({plan.source.get(), std::move(script)});
             plan.film = filmOf(plan.clips, plan.settings, plan.format);
         });
     const raft::Expected<scene::Sheet> first =

@@ -15,7 +15,7 @@ let settings, moment = {}, posted = {};
 export let site;
 /** @type {typeof import("./lesson.js") | undefined} Shows lessons, on pages that have any. */
 let lesson;
-let last = 0, named = 0, isRunning = false, isDrawn = true;
+let last = 0, named = 0, told = -Infinity, isRunning = false, isDrawn = true;
 let becomesReady, fails, isReady = false;
 const ready = new Promise((resolve, reject) => { becomesReady = resolve; fails = reject; });
 
@@ -44,11 +44,15 @@ export function ask(what, more) {
     last = 0;
     requestAnimationFrame(go);
   }
+  // An introduction has its own words, and no others yet. Nobody can listen to more than a step every two seconds.
+  const said = lesson?.isIntroduced() ? "" : answer.news || answer.sentence;
+  if (said !== find("sentence").textContent && (!answer.isPlaying || performance.now() > told + 1900)) {
+    find("sentence").textContent = said;
+    told = performance.now();
+  }
   // While it plays, names are told now and then: nobody can listen faster.
   if (answer.isPlaying && isStill && what !== "look" && performance.now() < named + 1000) return answer;
   named = performance.now();
-  // An introduction has its own words, and no others yet.
-  if (!answer.isPlaying) find("sentence").textContent = lesson?.isIntroduced() ? "" : answer.news || answer.sentence;
   nameThings();
   return answer;
 }
@@ -456,7 +460,7 @@ export function start(parts) {
   });
   ready.catch(error => console.error("Raftarium: " + error.message));
   load().catch(error => {
-    // The storyboard tells the story without the program.
+    // The storyboard shows the run without the program.
     root.className = "";
     find("player").hidden = true;
     fails(error);

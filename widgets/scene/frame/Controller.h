@@ -43,6 +43,8 @@ public:
     /// See Playback. The caller then starts to play.
     void playCaptionsTo(raft::EventIndex events) { playback_.playCaptionsTo(events); }
 
+    void stopPlayingAt(std::optional<raft::EventIndex> events) { playback_.stopAt(events); }
+
     // ---- Switching.
     /// The branches to show.
     [[nodiscard]] virtual std::vector<raft::BranchInfo> branches() const { return timeline_.tree().branches(); }

@@ -9,18 +9,10 @@
 
 #include <algorithm>
 
-// Picks the event to narrate, and puts it into words.
-
 namespace scene {
 
-/// How many events to look back for an interesting one while a run plays.
-static constexpr raft::EventIndex kFarthestBack = 2000;
 /// How many events after a bookmark to search for the end of its caption.
 static constexpr raft::EventIndex kLongestCaption = 20'000;
-
-/// Events that end a caption whose author gave no condition.
-static constexpr std::uint16_t kCaptionEnds = raft::mark::kLeader | raft::mark::kStepDown | raft::mark::kStop |
-                                              raft::mark::kStart | raft::mark::kCut | raft::mark::kHeal;
 
 const raft::Bookmark* Captions::shown(const raft::Timeline& timeline) {
     const raft::Bookmark* bookmark = timeline.tree().bookmarkAt(timeline.moment());
@@ -57,27 +49,16 @@ void Captions::searchEnd(const raft::Timeline& timeline, const raft::Bookmark& b
     }
 }
 
-raft::EventIndex narratedEvent(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events,
-                               bool isPlaying) {
-    for (raft::EventIndex back = 1; isPlaying && back <= std::min(events, kFarthestBack); ++back) {
-        if ((timeline.history(branch).record(events - back).marks & raft::mark::kInteresting) != 0)
-            return events - back;
-    }
-    return events - 1;
-}
-
-Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, bool isPlaying,
-                      EventBook& book, const Words& words) {
+Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, EventBook& book,
+                      const Words& words) {
     Narration texts;
-    if (events == 0 && isPlaying)
-        return texts;
     if (events == 0) {
         texts.sentence = words.say(QT_TRANSLATE_NOOP("text", "Nothing has happened yet. Press Space to play, or the "
                                                              "right arrow key for the first event."));
         texts.brief = words.say(QT_TRANSLATE_NOOP("text", "Press Space to play"));
         return texts;
     }
-    const raft::EventIndex last = narratedEvent(timeline, branch, events, isPlaying);
+    const raft::EventIndex last = events - 1;
     const ExplainedEvent& explained = book.at(branch, last);
     texts.events = last + 1;
     texts.sentence = words.say(explained.explanation.sentence);
@@ -108,6 +89,18 @@ Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raf
         const raft::RuleText& rule = raft::ruleText(*texts.followed);
         texts.rule = words.translated(rule.title) + " · " + words.section(rule.section);
     }
+    return texts;
+}
+
+Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, const StoryLine::Line& line,
+                      EventBook& book, const Words& words) {
+    Narration texts;
+    if (line.events > 0 && !line.isStanding)
+        texts = narrationOf(timeline, branch, line.events, book, words);
+    texts.sentence = line.text.empty() ? std::string() : words.say(line.text);
+    texts.brief = line.brief.empty() ? std::string() : words.say(line.brief);
+    texts.events = line.events;
+    texts.isStory = true;
     return texts;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/scene/frame/EventBook.h"
+#include "widgets/scene/frame/StoryLine.h"
 #include "widgets/scene/picture/Words.h"
 
 #include <optional>
@@ -24,9 +25,15 @@ struct Narration {
     std::optional<raft::Rule> followed{};
     /// How many events lead up to just after the one that is told; 0 if none is.
     raft::EventIndex events = 0;
+    /// True if the sentence is a step of the story, which is worth smaller letters.
+    bool isStory = false;
 
     friend bool operator==(const Narration&, const Narration&) = default;
 };
+
+/// Events that end a caption whose author gave no condition.
+inline constexpr std::uint16_t kCaptionEnds = raft::mark::kLeader | raft::mark::kStepDown | raft::mark::kStop |
+                                              raft::mark::kStart | raft::mark::kCut | raft::mark::kHeal;
 
 /// Finds the bookmark whose caption is shown: the last one reached on the present branch. Its caption ends when the
 /// author's condition holds. Without a condition, it ends when the leader changes, a server stops or starts, or links
@@ -51,14 +58,12 @@ private:
     Known known_;
 };
 
-/// The event to narrate, out of the first `events` (at least 1) of a branch: the last one or, during playback, the last
-/// that changed something.
-raft::EventIndex narratedEvent(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events,
-                               bool isPlaying);
-
-/// Narrates what just happened after the first `events` events of a branch, and the rule behind it; leaves the caption
-/// empty. The branch and the events must exist.
-Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, bool isPlaying,
+/// Narrates the last of the first `events` events of a branch, and the rule behind it; leaves the caption empty. The
+/// branch and the events must exist.
+Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, EventBook& book,
+                      const Words& words);
+/// The same for a line of the story. Its rule is that of the event at which its step happened.
+Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, const StoryLine::Line& line,
                       EventBook& book, const Words& words);
 
 /// What stands in place of a narration while a lesson asks what happens next.

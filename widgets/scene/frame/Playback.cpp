@@ -19,20 +19,49 @@ bool Playback::seekTime(raft::Time time, const HasTime& hasTime) {
 }
 
 Progress Playback::advance(double seconds, const HasTime& hasTime) {
-    if (const auto approached = approachGoal(seconds, hasTime))
-        return *approached;
+    line_.letPass(std::min(seconds, Pace::kLongestTick));
+    const std::optional<Progress> approached = approachGoal(seconds, hasTime);
+    const Progress progress = approached ? *approached : playFreely(seconds, hasTime);
+    line_.played();
+    playedTo_.reset();
+    if (!approached && progress.halt != Halt::broken)
+        playedTo_ = {timeline_.version(), timeline_.moment()};
+    return progress;
+}
+
+Progress Playback::playFreely(double seconds, const HasTime& hasTime) {
     if (timeline_.nextTime() == raft::kNever)
         return {Halt::rest, {}, 0};
     const auto broken = [this] { return raft::brokenIn(timeline_, timeline_.branch(), timeline_.moment().events); };
     const std::size_t before = broken().size();
     const raft::Time start = timeline_.moment().time;
-    const raft::Time target = pace_.after(seconds, timeline_);
-    seekTime(target, hasTime);
+    const raft::Time usual = pace_.after(seconds, timeline_);
+    raft::Time target = usual;
+    const std::optional<raft::Moment> next = pace_.speed() == kOpeningSpeed ? line_.next() : std::nullopt;
+    if (const double left = line_.secondsLeft(); next && left > 0) {
+        // The rest of the way is spread over the rest of the reading.
+        const double tick = std::min(seconds, Pace::kLongestTick);
+        const auto share = static_cast<raft::Time>(static_cast<double>(next->time - start) * tick / (left + tick));
+        target = std::min({usual, start + share, std::max(start, next->time - 1)});
+        if (target > start)
+            seekTime(target, hasTime);
+    } else if (next && usual >= next->time) {
+        // Several steps can have the same time.
+        target = next->time;
+        if (target - 1 <= start || seekTime(target - 1, hasTime))
+            timeline_.seek(next->events);
+    } else {
+        seekTime(target, hasTime);
+    }
     if (const std::vector<raft::Violation> now = broken(); now.size() > before) {
         timeline_.seek(now[before].event + 1);
         return {Halt::broken, now[before].property, target - start};
     }
-    return {Halt::none, {}, target - start};
+    if (stop_ && stop_->first == timeline_.version() && timeline_.moment().events >= stop_->second) {
+        timeline_.seek(std::exchange(stop_, std::nullopt)->second);
+        return {Halt::arrived, {}, target - start};
+    }
+    return {Halt::none, {}, target - start, target < usual};
 }
 
 /// How long before an event its messages are in flight, in microseconds of logical time.

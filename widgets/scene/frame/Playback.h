@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/scene/frame/Pace.h"
+#include "widgets/scene/frame/StoryLine.h"
 
 #include <functional>
 #include <optional>
@@ -25,6 +26,8 @@ struct Progress {
     raft::Property property{};
     /// How much logical time should have passed, in microseconds; less passes if the machine is too slow.
     raft::Time wanted = 0;
+    /// True if that is less than the speed asks for, so that a step can be read.
+    bool waitsForReader = false;
 };
 
 /// The event counts of the current branch's captions `from` to `to`, which count from 1. 0 is the run's start for
@@ -38,7 +41,7 @@ public:
     static constexpr std::size_t kChunk = 500;
 
     /// The timeline must outlive it.
-    explicit Playback(raft::Timeline& timeline) : timeline_(timeline) {}
+    explicit Playback(raft::Timeline& timeline) : timeline_(timeline), line_(timeline) {}
 
     [[nodiscard]] Pace& pace() { return pace_; }
     [[nodiscard]] const Pace& pace() const { return pace_; }
@@ -46,7 +49,15 @@ public:
     /// Called every few hundred new events: whether there is time for more.
     using HasTime = std::function<bool()>;
 
-    /// Advances by `seconds` of wall time, at most Pace::kLongestTick.
+    /// The story at the present moment.
+    [[nodiscard]] StoryLine::Line line() const { return line_.at(timeline_.branch(), timeline_.present()); }
+    /// True if the run is still where playing freely has left it, so that its story goes on standing there.
+    [[nodiscard]] bool hasPlayedHere() const {
+        return playedTo_ && *playedTo_ == std::pair(timeline_.version(), timeline_.moment());
+    }
+
+    /// Advances by `seconds` of wall time, at most Pace::kLongestTick. At the usual speed, the clock slows down so that
+    /// each step of the story can be read.
     Progress advance(double seconds, const HasTime& hasTime);
     /// Goes to a logical time, computing new events while `hasTime` allows; false if it did not get there.
     bool seekTime(raft::Time time, const HasTime& hasTime);
@@ -56,6 +67,10 @@ public:
     void playTo(raft::EventIndex events, double longest, double slower);
     /// The same from caption to caption, with time to read each.
     void playCaptionsTo(raft::EventIndex events);
+    /// Lets free playing arrive just after this many events, which need not be known. Another branch cancels it.
+    void stopAt(std::optional<raft::EventIndex> events) {
+        stop_ = events ? std::optional(std::pair(timeline_.version(), *events)) : std::nullopt;
+    }
     [[nodiscard]] bool hasGoal() const { return goal_.has_value(); }
 
 private:
@@ -77,10 +92,15 @@ private:
 
     std::optional<Progress> approachGoal(double seconds, const HasTime& hasTime);
     void endGoal();
+    Progress playFreely(double seconds, const HasTime& hasTime);
 
     raft::Timeline& timeline_;
     Pace pace_;
     std::optional<Goal> goal_;
+    std::optional<std::pair<raft::BranchVersion, raft::EventIndex>> stop_;
+    /// It only remembers what it has read.
+    mutable StoryLine line_;
+    std::optional<std::pair<raft::BranchVersion, raft::Moment>> playedTo_;
 };
 
 } // namespace scene

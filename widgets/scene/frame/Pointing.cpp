@@ -53,7 +53,7 @@ Details detailsOf(const raft::LessonStep& step) {
     for (const raft::Question& question : step.questions)
         asked += subjectOf(question);
     Details details = detailsIn(text + asked);
-    // Many stories mention an election in passing.
+    // Many captions mention an election in passing.
     details.votes = detailsIn(asked.empty() ? text : asked).votes;
     return details;
 }

@@ -303,7 +303,7 @@ private:
 
 } // namespace
 
-std::string storyOf(const raft::LessonStep& step) {
+std::string proseOf(const raft::LessonStep& step) {
     const raft::StepText text = raft::partsOf(step);
     if (step.goal)
         return text.before;

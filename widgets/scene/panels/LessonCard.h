@@ -97,7 +97,7 @@ struct LessonCard {
 };
 
 /// The text of a step without its request to the learner, and without what its goal teaches.
-std::string storyOf(const raft::LessonStep& step);
+std::string proseOf(const raft::LessonStep& step);
 /// What the step's goal teaches: the text that follows the goal. It can give the solution away, so it is shown only
 /// once the goal is reached or skipped. Empty without a goal.
 std::string learnedFrom(const raft::LessonStep& step);

@@ -94,7 +94,7 @@ private:
         for (const double share : {1.0, 0.5, 0.0}) {
             for (const std::string* said : choices) {
                 for (const bool hasRule : {true, false}) {
-                    if (hasRule && !mayHaveRule)
+                    if ((hasRule && !mayHaveRule) || (texts_.isStory && share > 0 && said != choices.front()))
                         continue;
                     if (auto stack = stacked(*said, share, hasRule))
                         return std::move(*stack);
@@ -147,7 +147,8 @@ private:
         const std::string& brief = texts_.caption.empty() ? texts_.brief : texts_.caption;
         double right = drawNews(edge, 2 * kFootInset + widthOf(brief, said));
         // Drop the rule if the long sentence then fits.
-        const bool isLong = texts_.caption.empty() && fits(texts_.sentence, said, edge - kFootInset);
+        const bool isLong =
+            texts_.caption.empty() && (texts_.isStory || fits(texts_.sentence, said, edge - kFootInset));
         // Beside a caption alone, the rule of the sentence would be taken for the caption's.
         const double after = texts_.caption.empty() ? 0 : kFootInset + widthOf(texts_.brief, said);
         if (right == edge)
@@ -172,6 +173,10 @@ private:
 
     void drawSentence(double room) {
         const Font font{style_.sentence, Weight::semiBold};
+        if (texts_.isStory && !fits(texts_.sentence, font, room) &&
+            holdAll(wrapped(canvas_.measure, texts_.sentence, {style_.least, Weight::semiBold}, room, 2),
+                    texts_.sentence))
+            return drawSmall(texts_.sentence, room);
         for (const std::string* each : {&texts_.sentence, &texts_.brief}) {
             if (fits(*each, font, room))
                 return drawText(kFootInset, *each, font, canvas_.theme.ink);

@@ -128,6 +128,13 @@ SlideText screenText(const raft::Screens& screens, const raft::Screen& screen, c
     return screen.hasQuestion() ? text + questionText(screens.questionOf(screen)) : text;
 }
 
+SlideText textOnWayTo(const raft::Screens& screens, raft::Screen screen, const Words& words) {
+    using Kind = raft::Screen::Kind;
+    if (screen.hasQuestion())
+        screen.kind = screen.kind == Kind::answer ? Kind::question : Kind::step;
+    return screenText(screens, screen, words);
+}
+
 SlideText operator+(SlideText first, const SlideText& second) {
     first.insert(first.end(), second.begin(), second.end());
     return first;

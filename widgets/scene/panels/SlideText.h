@@ -45,6 +45,8 @@ SlideText answerText(const raft::Question& question, const raft::PlayedQuestion&
 
 /// The text beside the stage on a lecture's screen. What a lesson asks of its learner is announced as coming next.
 SlideText screenText(const raft::Screens& screens, const raft::Screen& screen, const Words& words);
+/// The text while the run plays to a screen. A question is not asked early, and stays while its answer plays.
+SlideText textOnWayTo(const raft::Screens& screens, raft::Screen screen, const Words& words);
 
 SlideText operator+(SlideText first, const SlideText& second);
 

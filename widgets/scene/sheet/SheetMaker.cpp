@@ -32,7 +32,11 @@ std::optional<raft::BranchId> SheetMaker::branchAt(double y) const {
 }
 
 Narration SheetMaker::narration(bool isPlaying) {
-    Narration texts = narrationOf(timeline_, timeline_.branch(), timeline_.moment().events, isPlaying, book_, words_);
+    raft::EventIndex events = timeline_.moment().events;
+    // In a video of every event, heartbeats that change nothing do not replace the sentence.
+    if (const auto last = isPlaying ? timeline_.history().previous(events, {raft::mark::kInteresting}) : std::nullopt)
+        events = *last + 1;
+    Narration texts = narrationOf(timeline_, timeline_.branch(), events, book_, words_);
     if (timeline_.moment().events == 0)
         texts.sentence = texts.brief = said_.beginning;
     texts.caption = caption();
@@ -235,7 +239,7 @@ Picture SheetMaker::sentencePicture(const SheetLook& look, const Canvas& canvas)
                      FootForm::stacked},
                     canvas);
     }
-    Narration texts = said_.held ? *said_.held : narration(state_.isPlaying);
+    Narration texts = said_.story ? *said_.story : narration(state_.isPlaying);
     texts.caption = caption();
     if (look.options.lesson.isAsking)
         texts = narrationOfQuestion(words_);
@@ -323,7 +327,7 @@ std::string SheetMaker::describe(const Sheet::Hit& hit, const SheetState& state)
     if (hit.id.subject == Subject::caption)
         return hit.id.number < all.size() ? all[static_cast<std::size_t>(hit.id.number)]->caption : std::string();
     if (hit.id.subject == Subject::rule)
-        return said_.held ? said_.held->rule : narration(state.isPlaying).rule;
+        return said_.story ? said_.story->rule : narration(state.isPlaying).rule;
     // The marks on the strip are named by their captions, and a stretch of trouble by its end.
     const bool isTelling = hit.id.subject == Subject::bookmark || hit.id.subject == Subject::trouble;
     if (isTelling && frame_ && frame_->options.lesson.isAsking)

@@ -38,8 +38,8 @@ struct SheetWords {
     std::string beginning{};
     /// Shown instead of the caption, the sentence and the rule.
     std::optional<SheetText> text{};
-    /// Shown instead of the latest event's sentence and rule, so that an earlier one can be read to its end.
-    std::optional<Narration> held{};
+    /// Shown instead of the latest event's sentence and rule.
+    std::optional<Narration> story{};
     /// On a slide, shown instead of all these.
     SlideText slide{};
 };

@@ -6,6 +6,7 @@
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/text/Catalogue.h"
 
+#include <QAccessibleWidget>
 #include <QMouseEvent>
 #include <QPaintEvent>
 #include <QPainter>
@@ -18,6 +19,21 @@ namespace raftarium {
 
 /// How long a message stays, in milliseconds.
 static constexpr int kNewsStays = 8000;
+static constexpr int kAnnouncementTakes = 1500;
+
+#if QT_VERSION < QT_VERSION_CHECK(6, 8, 0)
+static QAccessibleInterface* makeNotification(const QString& /*className*/, QObject* object) {
+    class Notification : public QAccessibleWidget {
+    public:
+        explicit Notification(SentenceView* view) : QAccessibleWidget(view, QAccessible::Notification) {}
+        [[nodiscard]] QString text(QAccessible::Text kind) const override {
+            return kind == QAccessible::Name ? static_cast<QLabel*>(widget())->text() : QAccessibleWidget::text(kind);
+        }
+    };
+    auto* view = qobject_cast<SentenceView*>(object);
+    return view ? new Notification(view) : nullptr;
+}
+#endif
 
 SentenceView::SentenceView(const Session& session, const Player& player, scene::EventBook& book, const ViewState& view,
                            QWidget* parent)
@@ -26,13 +42,20 @@ SentenceView::SentenceView(const Session& session, const Player& player, scene::
     , player_(player)
     , book_(book)
     , view_(view)
+    , otherLine_(session.timeline())
     , updater_(new ThrottledUpdate(*this, [this] { refresh(); })) {
+#if QT_VERSION < QT_VERSION_CHECK(6, 8, 0)
+    QAccessible::installFactory(makeNotification);
+#endif
     setObjectName(QStringLiteral("sentence"));
     setAttribute(Qt::WA_OpaquePaintEvent);
     setMouseTracking(true);
     newsTimer_.setSingleShot(true);
     newsTimer_.setInterval(kNewsStays);
     connect(&newsTimer_, &QTimer::timeout, this, [this] { setNews({}); });
+    announcing_.setSingleShot(true);
+    announcing_.setInterval(kAnnouncementTakes);
+    connect(&announcing_, &QTimer::timeout, this, &SentenceView::announce);
     connect(&session, &Session::momentChanged, updater_, &ThrottledUpdate::ask);
     connect(&player, &Player::stateChanged, updater_, &ThrottledUpdate::ask);
     connect(&view, &ViewState::optionsChanged, updater_, &ThrottledUpdate::ask);
@@ -77,15 +100,46 @@ void SentenceView::setNote(const QString& note) {
 
 bool SentenceView::isWhole() const {
     const scene::Font font{style().sentence, scene::Weight::semiBold};
-    return texts_.caption.empty() && pictureMeasure().width(texts_.sentence, font) <= width() - 32;
+    return texts_.caption.empty() && !texts_.isStory && pictureMeasure().width(texts_.sentence, font) <= width() - 32;
+}
+
+scene::Narration SentenceView::narration() {
+    const raft::Timeline& timeline = session_.timeline();
+    const raft::BranchId branch = session_.branchFor(version_);
+    const raft::Cluster& now = session_.clusterOf(branch);
+    if (!player_.tellsStory())
+        return scene::narrationOf(timeline, branch, now.eventCount(), book_, pictureWords());
+    const scene::StoryLine::Line line =
+        branch == timeline.branch() ? session_.playback().line() : otherLine_.at(branch, now);
+    if (!isBrief_)
+        return scene::narrationOf(timeline, branch, line, book_, pictureWords());
+    // "It cannot win" would answer a lesson's question.
+    return line.events == 0 ? scene::Narration()
+                            : scene::narrationOf(timeline, branch, line.events, book_, pictureWords());
+}
+
+/// A label's new text is not spoken unless it has the focus. A step that comes too soon after the last one waits.
+void SentenceView::announce() {
+    const QString step = QString::fromStdString(texts_.sentence);
+    if (!isVisible() || version_ || !texts_.isStory || step.isEmpty() || step == announced_ || announcing_.isActive())
+        return;
+    announced_ = step;
+    announcing_.start();
+#if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
+    QAccessibleAnnouncementEvent event(this, step);
+#else
+    // Linux gets no alerts from Qt, but its readers speak a notification that appears.
+    QAccessibleEvent shown(this, QAccessible::ObjectShow);
+    QAccessible::updateAccessibility(&shown);
+    QAccessibleEvent event(this, QAccessible::Alert);
+#endif
+    QAccessible::updateAccessibility(&event);
 }
 
 void SentenceView::refresh() {
-    const raft::BranchId branch = session_.branchFor(version_);
-    scene::Narration texts = scene::narrationOf(session_.timeline(), branch, session_.clusterOf(branch).eventCount(),
-                                                player_.isPlaying(), book_, pictureWords());
+    scene::Narration texts = narration();
     // The audience presses no keys.
-    if (isSilent_ || (view_.options().presentation && texts.events == 0))
+    if (isSilent_ || (view_.options().presentation && texts.events == 0 && !texts.isStory))
         texts = {};
     if (!showsRule_ || isBrief_)
         texts.rule.clear();
@@ -105,6 +159,7 @@ void SentenceView::refresh() {
         return;
     texts_ = std::move(texts);
     setText(QString::fromStdString(scene::beforeSentence(texts_.caption, texts_.sentence, pictureWords())));
+    announce();
     update();
     emit textChanged();
 }

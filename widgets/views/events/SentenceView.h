@@ -17,9 +17,9 @@ namespace raftarium {
 
 class ThrottledUpdate;
 
-/// Shows the sentence for the last event, the caption while it is true, and between them the program's messages to the
-/// user. During playback, heartbeats that change nothing do not replace the previous sentence. For screen readers it is
-/// a label with that text.
+/// Shows the story while a run plays, and otherwise the sentence for the last event; the caption while it is true; and
+/// between them the program's messages to the user. For screen readers it is a label with that text, and announces each
+/// step.
 class SentenceView : public QLabel {
     Q_OBJECT
 
@@ -61,6 +61,8 @@ protected:
 
 private:
     void refresh();
+    [[nodiscard]] scene::Narration narration();
+    void announce();
     [[nodiscard]] scene::FootStyle style() const;
 
     const Session& session_;
@@ -68,6 +70,10 @@ private:
     scene::EventBook& book_;
     const ViewState& view_;
     std::optional<raft::BranchVersion> version_;
+    /// The story of that other branch.
+    scene::StoryLine otherLine_;
+    QString announced_;
+    QTimer announcing_;
     bool showsRule_ = false;
     bool isBrief_ = false;
     bool isSilent_ = false;

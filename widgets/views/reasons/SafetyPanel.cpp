@@ -193,7 +193,7 @@ void SafetyPanel::showProperties(const scene::SafetyState& safety) {
         const bool isUnknown = property.finding == scene::Finding::unknown;
         const QString mark = isBroken ? QStringLiteral("×") : isUnknown ? QStringLiteral("?") : QStringLiteral("✓");
         QString state = QString::fromStdString(property.text);
-        // The card above tells the whole story.
+        // The card above says all there is to say.
         if (!safety.violations.empty() && !isUnknown)
             state = isBroken ? tr("broken") : tr("holds so far");
         table +=

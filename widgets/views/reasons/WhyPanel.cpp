@@ -164,10 +164,9 @@ void WhyPanel::refresh() {
         showBeginning();
         return;
     }
-    const raft::Timeline& timeline = session_.timeline();
-    const raft::EventIndex index =
-        scene::narratedEvent(timeline, timeline.branch(), session_.events(), player_.isPlaying());
-    const scene::ExplainedEvent explained = book_.at(index);
+    // While the story is told, this explains the event of its step.
+    const raft::EventIndex step = player_.tellsStory() ? session_.playback().line().events : 0;
+    const scene::ExplainedEvent explained = book_.at((step > 0 ? step : session_.events()) - 1);
     shown_ = explained.event;
     const scene::WhyContent why = scene::whyContent(explained.explanation, pictureWords());
     sentence_->setText(QString::fromStdString(why.sentence));
@@ -177,7 +176,7 @@ void WhyPanel::refresh() {
     showRules(why.rules);
     changes_->setText(changesTable(why.changes));
     changes_->setVisible(!why.changes.empty());
-    links_->setText(causeLine(explained.event.record) + storyLines(explained.event) +
+    links_->setText(causeLine(explained.event.record) + relatedLines(explained.event) +
                     effectLines(explained.event.record));
     links_->setVisible(!links_->text().isEmpty());
     layOutNow();
@@ -263,9 +262,9 @@ QString WhyPanel::changesTable(const std::vector<scene::WhyContent::Change>& cha
 }
 
 /// Links to what a commit is based on, and to who learns of it.
-QString WhyPanel::storyLines(const raft::Event& event) const {
+QString WhyPanel::relatedLines(const raft::Event& event) const {
     QString lines;
-    for (const raft::StoryLink& part : raft::storyOf(session_.timeline(), event, session_.shown()))
+    for (const raft::RelatedEvent& part : raft::eventsRelatedTo(session_.timeline(), event, session_.shown()))
         lines += linkTo(part.event, part.isCause ? tr("← %1, at %2") : tr("→ %1, at %2"), sayText(part.text));
     return lines;
 }

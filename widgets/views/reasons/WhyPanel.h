@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/explain/Story.h"
+#include "raftcore/explain/RelatedEvents.h"
 #include "raftcore/explore/questions/FutureQuestion.h"
 #include "widgets/playback/Player.h"
 #include "widgets/playback/Session.h"
@@ -57,7 +57,7 @@ private:
     void showRules(const std::vector<scene::RuleContent>& rules);
     void addChip(const scene::RuleContent& rule, QWidget* row, QLabel* text);
     [[nodiscard]] QString changesTable(const std::vector<scene::WhyContent::Change>& changes) const;
-    [[nodiscard]] QString storyLines(const raft::Event& event) const;
+    [[nodiscard]] QString relatedLines(const raft::Event& event) const;
     void answerChosen();
     [[nodiscard]] QString prediction(std::uint64_t message) const;
     [[nodiscard]] QString diagnosis() const;

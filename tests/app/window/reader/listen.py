@@ -96,7 +96,7 @@ def listen():
     leads = step_until("a leader", lambda: [t for t in heard(window, "Stage") if "leader" in t and t.startswith("S")])
     leader = leads[0].split()[0].rstrip(":,")
     step_until("an entry", lambda: [t for t in heard(window, "Stage") if t.startswith("entry") and "set x" in t])
-    told = [node.name for node in inside(window) if node.getRoleName() == "label"]
+    told = [node.name for node in inside(window) if node.getRoleName() in ("label", "notification")]
     assert any(text.startswith("S") and text.endswith(".") for text in told), told
 
     def server():
@@ -104,7 +104,26 @@ def listen():
 
     press(named(window, "Stop leader"), "Press")
     wait_for("that it is stopped", lambda: server() and "stopped" in server().name)
-    print(f"heard the window, and stopped {leader} from there")
+
+    spoken = []
+
+    def note(event):
+        """Keeps what a reader would speak unasked."""
+        if event.type.startswith("object:announcement"):
+            spoken.append(str(event.any_data))
+        elif event.source.getRoleName() == "notification":
+            spoken.append(event.source.name)
+
+    def has_heard_step():
+        while GLib.MainContext.default().iteration(False):
+            pass
+        return any(f"{leader} crashes." in text for text in spoken)
+
+    pyatspi.Registry.registerEventListener(note, "object:state-changed:showing", "object:announcement")
+    time.sleep(1)  # until Qt has heard who listens
+    press(named(window, "Play"), "Press")
+    wait_for("the story", has_heard_step)
+    print(f"heard the window and its story, and stopped {leader} from there")
 
 
 def main():

@@ -264,7 +264,8 @@ class InBothBrowsers(Phone):
             if name == "Speed":
                 self.tap("✓ 1/50")
                 self.assertTrue(self.js(is_playing), where)
-        self.assertGreater(self.js("raftarium.event"), taps)
+        # The run waits while a step of its story is read.
+        self.assertGreater(self.js("raftarium.event"), taps / 4)
 
     def test_a_run_is_kept_through_back_forward_and_reload_and_offered_again(self):
         self.open()

@@ -15,7 +15,7 @@
 
 namespace raftarium {
 
-class StoryTest : public WindowTest {
+class AuthoringTest : public WindowTest {
 protected:
     void SetUp() override {
         WindowTest::SetUp();
@@ -53,7 +53,7 @@ protected:
     [[nodiscard]] raft::BranchId branch() { return session().timeline().branch(); }
 };
 
-TEST_F(StoryTest, PageDownReturnsToTheMainBranchAndThenToTheNextCaption) {
+TEST_F(AuthoringTest, PageDownReturnsToTheMainBranchAndThenToTheNextCaption) {
     key(Qt::Key_PageUp);
     key(Qt::Key_PageUp);
     ASSERT_EQ(session().caption(), "one");
@@ -75,7 +75,7 @@ TEST_F(StoryTest, PageDownReturnsToTheMainBranchAndThenToTheNextCaption) {
     EXPECT_FALSE(shownText().contains("Page Down")) << "there is nowhere to go back to";
 }
 
-TEST_F(StoryTest, PageDownLeadsBackWhilePresenting) {
+TEST_F(AuthoringTest, PageDownLeadsBackWhilePresenting) {
     key(Qt::Key_PageUp);
     const raft::Moment left = session().timeline().moment();
     key(Qt::Key_F5);
@@ -90,7 +90,7 @@ TEST_F(StoryTest, PageDownLeadsBackWhilePresenting) {
     EXPECT_EQ(session().timeline().moment(), left);
 }
 
-TEST_F(StoryTest, AnUndoneSlipIsNotInTheMainBranchThatAFileOpensWith) {
+TEST_F(AuthoringTest, AnUndoneSlipIsNotInTheMainBranchThatAFileOpensWith) {
     key(Qt::Key_1);
     key(Qt::Key_S);
     pass(200'000);
@@ -117,7 +117,7 @@ TEST_F(StoryTest, AnUndoneSlipIsNotInTheMainBranchThatAFileOpensWith) {
     EXPECT_FALSE(host(1).stopped);
 }
 
-TEST_F(StoryTest, UndoTakesBackTheLastEditWhateverItWasAndSaysWhat) {
+TEST_F(AuthoringTest, UndoTakesBackTheLastEditWhateverItWasAndSaysWhat) {
     const raft::Moment end = session().timeline().moment();
     const QPoint place = middleOf(scene::serverId(1));
     drag(place, place + QPoint(60, 40));
@@ -141,7 +141,7 @@ TEST_F(StoryTest, UndoTakesBackTheLastEditWhateverItWasAndSaysWhat) {
     EXPECT_EQ(session().timeline().moment(), end);
 }
 
-TEST_F(StoryTest, NobodyCanAnswerTwiceWhileTheNextFileOpens) {
+TEST_F(AuthoringTest, NobodyCanAnswerTwiceWhileTheNextFileOpens) {
     const QTemporaryDir folder;
     const QString file = folder.filePath("story.raft");
     ASSERT_EQ(window().document().save(file), QString());
@@ -157,7 +157,7 @@ TEST_F(StoryTest, NobodyCanAnswerTwiceWhileTheNextFileOpens) {
     EXPECT_FALSE(isThere);
 }
 
-TEST_F(StoryTest, EachChangeIsAskedAboutOnce) {
+TEST_F(AuthoringTest, EachChangeIsAskedAboutOnce) {
     const QTemporaryDir folder;
     ASSERT_EQ(window().document().save(folder.filePath("story.raft")), QString());
     caption("three");
@@ -185,7 +185,7 @@ TEST_F(StoryTest, EachChangeIsAskedAboutOnce) {
     EXPECT_FALSE(window().document().isChanged()) << "all of it was taken back";
 }
 
-TEST_F(StoryTest, LettersInAListOrWithoutASelectionChangeNothing) {
+TEST_F(AuthoringTest, LettersInAListOrWithoutASelectionChangeNothing) {
     key(Qt::Key_1);
     key(Qt::Key_B, Qt::ControlModifier);
     auto* list = find<QTreeWidget>("branchList");
@@ -214,7 +214,7 @@ TEST_F(StoryTest, LettersInAListOrWithoutASelectionChangeNothing) {
     EXPECT_TRUE(host(1).stopped);
 }
 
-TEST_F(StoryTest, AFieldThatMovesWithItsPanelKeepsTheKeys) {
+TEST_F(AuthoringTest, AFieldThatMovesWithItsPanelKeepsTheKeys) {
     window().panels().bringUp("whyPanel");
     key(Qt::Key_F, Qt::ControlModifier);
     auto* field = qobject_cast<QLineEdit*>(QApplication::focusWidget());
@@ -229,7 +229,7 @@ TEST_F(StoryTest, AFieldThatMovesWithItsPanelKeepsTheKeys) {
     EXPECT_EQ(field->text(), "vote");
 }
 
-TEST_F(StoryTest, TheStripShowsThePresentBranchAndSaysHowManyMoreThereAre) {
+TEST_F(AuthoringTest, TheStripShowsThePresentBranchAndSaysHowManyMoreThereAre) {
     for (int i = 0; i < 5; ++i) {
         session().seek(session().events() - 1);
         ASSERT_TRUE(session().act(raft::action::Stop{static_cast<raft::ServerId>(i + 1)}));
@@ -245,7 +245,7 @@ TEST_F(StoryTest, TheStripShowsThePresentBranchAndSaysHowManyMoreThereAre) {
     EXPECT_TRUE(textsIn(strip.picture()).contains("branch 5"));
 }
 
-TEST_F(StoryTest, NotesForACaptionAreForThePresenterAlone) {
+TEST_F(AuthoringTest, NotesForACaptionAreForThePresenterAlone) {
     caption("three", "Ask who has seen this before.");
     const raft::EventIndex noted = session().events();
     const auto* card = find<QLabel>("presenterNotes");
@@ -270,7 +270,7 @@ TEST_F(StoryTest, NotesForACaptionAreForThePresenterAlone) {
     EXPECT_TRUE(card->isVisible()) << "they tell nothing of the future";
 }
 
-TEST_F(StoryTest, AServerIsNamedInTheWindowAndInWhatIsExported) {
+TEST_F(AuthoringTest, AServerIsNamedInTheWindowAndInWhatIsExported) {
     chooseFromStage(scene::serverId(2), {"Snapshot, name and options", "Name…"});
     auto* dialog = find<QInputDialog>("nameDialog");
     ASSERT_NE(dialog, nullptr);

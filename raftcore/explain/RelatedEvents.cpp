@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/explain/Story.h"
+#include "raftcore/explain/RelatedEvents.h"
 
 #include "raftcore/history/Origin.h"
 
@@ -15,21 +15,21 @@ namespace {
 constexpr EventIndex kFarthest = 1'500;
 constexpr std::size_t kMostLater = 4;
 
-void addBefore(const Timeline& timeline, const Event& event, Index committed, std::vector<StoryLink>& story) {
+void addBefore(const Timeline& timeline, const Event& event, Index committed, std::vector<RelatedEvent>& related) {
     const ServerId leader = event.record.server;
     const std::string name = timeline.present().nameOf(leader);
     const auto appended = originOf(timeline, {leader, Field::log, 0, committed});
     if (appended && *appended != event.record.index && *appended != event.record.cause)
-        story.push_back({*appended, {QT_TRANSLATE_NOOP("text", "%1 appended index %2"), {name, number(committed)}}});
+        related.push_back({*appended, {QT_TRANSLATE_NOOP("text", "%1 appended index %2"), {name, number(committed)}}});
     auto elected = timeline.history().previous(event.record.index, EventFilter{mark::kLeader});
     while (elected && timeline.history().record(*elected).server != leader)
         elected = timeline.history().previous(*elected, EventFilter{mark::kLeader});
     if (elected)
-        story.push_back({*elected, {QT_TRANSLATE_NOOP("text", "%1 becomes leader"), {name}}});
+        related.push_back({*elected, {QT_TRANSLATE_NOOP("text", "%1 becomes leader"), {name}}});
 }
 
 void addAfter(const Timeline& timeline, const Event& event, Index committed, EventIndex end,
-              std::vector<StoryLink>& story) {
+              std::vector<RelatedEvent>& related) {
     TimelineCursor cursor(timeline);
     ServerSet informed;
     const EventIndex last = std::min(end, event.record.index + kFarthest);
@@ -48,7 +48,7 @@ void addAfter(const Timeline& timeline, const Event& event, Index committed, Eve
                 continue;
             const char* text = loses ? QT_TRANSLATE_NOOP("text", "%1 replaces its own entries with it")
                                      : QT_TRANSLATE_NOOP("text", "%1 learns of it");
-            story.push_back({i, {text, {cursor.cluster().nameOf(record.server)}}, false});
+            related.push_back({i, {text, {cursor.cluster().nameOf(record.server)}}, false});
             ++later;
             if (learns)
                 informed.insert(record.server);
@@ -59,15 +59,15 @@ void addAfter(const Timeline& timeline, const Event& event, Index committed, Eve
 
 } // namespace
 
-std::vector<StoryLink> storyOf(const Timeline& timeline, const Event& event, EventIndex end) {
+std::vector<RelatedEvent> eventsRelatedTo(const Timeline& timeline, const Event& event, EventIndex end) {
     const auto commits = std::find_if(event.reasons.begin(), event.reasons.end(),
                                       [](const Because& because) { return because.reason == Reason::commitAdvanced; });
-    std::vector<StoryLink> story;
+    std::vector<RelatedEvent> related;
     if (commits == event.reasons.end() || event.record.server == 0)
-        return story;
-    addBefore(timeline, event, commits->values[of::Commit::after], story);
-    addAfter(timeline, event, commits->values[of::Commit::after], end, story);
-    return story;
+        return related;
+    addBefore(timeline, event, commits->values[of::Commit::after], related);
+    addAfter(timeline, event, commits->values[of::Commit::after], end, related);
+    return related;
 }
 
 } // namespace raft

@@ -12,10 +12,11 @@
 #include <string>
 #include <vector>
 
-/// Videos that narrate a run by its captions: repetitive parts pass quickly, and every text stays long enough to read.
+/// The timing of a video that tells a run by its captions or its story: repetitive parts pass quickly, and every text
+/// stays long enough to read.
 namespace scene {
 
-struct StoryPlan {
+struct ScriptPlan {
     /// The event counts at its beginning and end, on the current branch.
     raft::EventIndex from = 0;
     raft::EventIndex to = 0;
@@ -23,7 +24,7 @@ struct StoryPlan {
     bool beginsThere = false;
     /// The moment shown behind the opening title.
     raft::EventIndex preview = 0;
-    /// Whether the user has chosen that moment. Otherwise the story of an election opens with its beginning.
+    /// Whether the user has chosen that moment. Otherwise the video of an election opens with its beginning.
     bool opensThere = false;
     std::string title;
     /// Frames per second.
@@ -33,20 +34,20 @@ struct StoryPlan {
     double longest = 40;
     /// Logical seconds per second of video.
     std::optional<double> speed{};
-    /// Whether it takes the time to name each action of the user and each new leader, even beyond `longest`.
+    /// Whether it takes the time for every step, even beyond `longest`.
     bool namesAll = false;
 };
 
-/// Another branch that a video goes on to show. The fields are those of `Story`.
-struct StoryEnding {
+/// Another branch that a video goes on to show. The fields are those of `VideoScript`.
+struct ScriptEnding {
     raft::BranchId branch = raft::kMainBranch;
     raft::EventIndex from = 0;
     raft::EventIndex to = 0;
     std::set<MessageWay> hidden{};
 };
 
-/// The frames of a story, and what they show.
-struct Story {
+/// The frames of a video, and what they show.
+struct VideoScript {
     std::vector<VideoFrame> frames;
     /// The event counts at its beginning and end, not counting the title.
     raft::EventIndex from = 0;
@@ -56,15 +57,15 @@ struct Story {
     /// The messages that only repeat what was shown before.
     std::set<MessageWay> hidden{};
     /// By `VideoFrame::ending` from 1 on.
-    std::vector<StoryEnding> endings{};
+    std::vector<ScriptEnding> endings{};
     /// For the steps of a lesson: what they need, and how each text changes the stage.
     std::optional<SlideNeeds> needs{};
     std::vector<LessonView> views{};
 };
 
-/// The story of a run. It is longer than planned if its texts need more time. Moves the current moment of the timeline;
-/// all events up to the end must be known. Calls `goesOn` periodically, and stops early if it returns false.
-Story storyOf(raft::Timeline& timeline, const StoryPlan& plan, const Words& words,
-              const std::function<bool()>& goesOn = {});
+/// The script of a run's video. It is longer than planned if its texts need more time. Moves the current moment of the
+/// timeline; all events up to the end must be known. Calls `goesOn` periodically, and stops early if it returns false.
+VideoScript scriptOf(raft::Timeline& timeline, const ScriptPlan& plan, const Words& words,
+                     const std::function<bool()>& goesOn = {});
 
 } // namespace scene

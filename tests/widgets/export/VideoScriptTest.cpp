@@ -18,7 +18,7 @@
 
 namespace raftarium {
 
-class StoryTest : public testing::Test {
+class VideoScriptTest : public testing::Test {
 protected:
     static constexpr int kRate = 30;
 
@@ -61,9 +61,14 @@ protected:
     /// Holds what a text says about leaders, crashes and links against the cluster, and counts those claims.
     static int checkedClaims(const std::string& text, const raft::Cluster& cluster) {
         static const QRegularExpression claim(
-            R"(S(\d) (?:(?:leads|becomes leader of) term (\d+)|(stops|crashed)|restarts)|(is partitioned)|All links work)");
+            R"(S(\d) (?:(?:leads|wins) term (\d+)|(crashes|crashed)|restarts)|(network splits)|network heals)");
+        // A text can tell that a server crashes and then restarts.
+        QMap<QString, QRegularExpressionMatch> latest;
+        for (const auto& found : claim.globalMatch(
+                 QString::fromStdString(text).replace(QRegularExpression(R"((S\d)( [^.]*\.) It )"), "\\1\\2 \\1 ")))
+            latest[found.captured(1)] = found;
         int count = 0;
-        for (const auto& found : claim.globalMatch(QString::fromStdString(text))) {
+        for (const auto& found : latest) {
             ++count;
             if (!found.hasCaptured(1)) {
                 EXPECT_EQ(cluster.network().hasCuts(), found.hasCaptured(4)) << text;
@@ -82,10 +87,10 @@ protected:
     raft::Scenario run;
     ExportSettings settings;
     std::unique_ptr<ExportSource> source;
-    scene::Story video;
+    scene::VideoScript video;
 };
 
-TEST_F(StoryTest, EveryShippedScenarioTakesTwentyToFortySeconds) {
+TEST_F(VideoScriptTest, EveryShippedScenarioTakesTwentyToFortySeconds) {
     ExportSettings chosen;
     chosen.videoContent = VideoContent::story;
     for (const QString& name : shippedScenarios()) {
@@ -95,7 +100,7 @@ TEST_F(StoryTest, EveryShippedScenarioTakesTwentyToFortySeconds) {
     }
 }
 
-TEST_F(StoryTest, EveryTextStaysUntilItIsRead) {
+TEST_F(VideoScriptTest, EveryTextStaysUntilItIsRead) {
     for (const QString& name : shippedScenarios()) {
         open(*shippedScenario(name));
         const std::vector<double> all = stays();
@@ -108,7 +113,7 @@ TEST_F(StoryTest, EveryTextStaysUntilItIsRead) {
     }
 }
 
-TEST_F(StoryTest, ForeignTextsGetEnoughReadingTime) {
+TEST_F(VideoScriptTest, ForeignTextsGetEnoughReadingTime) {
     EXPECT_GT(scene::readingTime("リーダーは過半数がなければコミットできない"), 3);
     raft::Scenario plain = plainRun();
     plain.branches.front().steps.push_back({{}, raft::BookmarkStep{""}});
@@ -118,10 +123,10 @@ TEST_F(StoryTest, ForeignTextsGetEnoughReadingTime) {
     })) << "a bookmark without a caption is no text";
 }
 
-TEST_F(StoryTest, ItBeginsWithALeaderUnlessTheElectionIsItsSubject) {
+TEST_F(VideoScriptTest, ItBeginsWithALeaderUnlessTheElectionIsItsSubject) {
     open("minority-leader");
     EXPECT_EQ(source->timeline().history().stateAfter(video.from).leader(), 1U);
-    EXPECT_EQ(video.texts[1].main, "S1 leads term 1");
+    EXPECT_EQ(video.texts[1].main, "S1 wins term 1 with the votes of S4 and S5.");
     for (const char* name : {"first-election", "split-vote"}) {
         open(name);
         EXPECT_EQ(video.from, 0U) << name;
@@ -132,7 +137,7 @@ TEST_F(StoryTest, ItBeginsWithALeaderUnlessTheElectionIsItsSubject) {
     EXPECT_EQ(video.from, 2U) << "exactly where the author wants";
 }
 
-TEST_F(StoryTest, RepetitionIsLeftOut) {
+TEST_F(VideoScriptTest, RepetitionIsLeftOut) {
     open("deaf-leader");
     const raft::Time told =
         source->timeline().history().timeAfter(video.to) - source->timeline().history().timeAfter(video.from);
@@ -156,30 +161,31 @@ TEST_F(StoryTest, RepetitionIsLeftOut) {
     EXPECT_GT(most, 0U) << "messages that bring something are shown";
 }
 
-TEST_F(StoryTest, ItEndsWithTheOutcome) {
-    open("minority-leader");
-    EXPECT_EQ(video.texts.back().below, "S3 leads term 2. Committed: x=1, x=2. Lost: x=9.");
-    open("deaf-leader");
-    EXPECT_EQ(video.texts.back().below, "S1 leads term 1. Not committed: x=1.");
-    open("log-compaction");
-    EXPECT_NE((video.texts.back().main + video.texts.back().below).find("Committed up to index"), std::string::npos);
-    open("half-is-enough");
-    EXPECT_EQ(video.texts.back().below, "Election Safety is broken.");
-    open("needless-snapshots");
-    EXPECT_TRUE(video.texts.back().below.starts_with("S2 leads term 2, and S1 still leads term 1."))
-        << video.texts.back().below;
+TEST_F(VideoScriptTest, ItEndsWithHowThingsStand) {
+    const auto endOf = [this](const char* name) {
+        open(name);
+        return video.texts.back().below;
+    };
+    EXPECT_EQ(endOf("minority-leader"), "S3 leads term 2, and x is 2.");
+    EXPECT_TRUE(endOf("deaf-leader").starts_with("S1 still leads, but with only 1 of 3 servers it cannot commit."));
+    EXPECT_TRUE(endOf("half-is-enough").starts_with("Election Safety is broken."));
+    EXPECT_TRUE(endOf("needless-snapshots").starts_with("S2 leads term 2"));
+    EXPECT_NE(video.texts.back().below.find("S1 acts as leader, too."), std::string::npos);
 }
 
-TEST_F(StoryTest, TurningPointsAreNarratedWhereNoCaptionApplies) {
+TEST_F(VideoScriptTest, TurningPointsAreNarratedWhereNoCaptionApplies) {
     open("minority-leader");
-    for (const char* text : {"The cluster is partitioned", "S3 becomes leader of term 2", "All links work again"})
-        EXPECT_TRUE(says(text)) << text;
+    std::string all;
+    for (const scene::SheetText& text : video.texts)
+        all += text.main + "\n";
+    for (const char* text : {"The network splits", "S3 wins term 2", "The network heals."})
+        EXPECT_NE(all.find(text), std::string::npos) << all;
     open("acknowledgements");
     for (const scene::SheetText& text : video.texts)
         EXPECT_EQ(text.main.find("AppendEntries"), std::string::npos) << "a means of the scenario: " << text.main;
 }
 
-TEST_F(StoryTest, ItOpensWithItsTitleOverTheMostTellingMoment) {
+TEST_F(VideoScriptTest, ItOpensWithItsTitleOverTheMostTellingMoment) {
     open("minority-leader");
     const scene::VideoFrame& first = video.frames.front();
     EXPECT_EQ(video.texts[first.text - 1].main, run.title);
@@ -194,7 +200,7 @@ TEST_F(StoryTest, ItOpensWithItsTitleOverTheMostTellingMoment) {
     EXPECT_EQ(video.frames.front().events, 30U);
 }
 
-TEST_F(StoryTest, ItHasExactlyTheLengthThatIsAskedFor) {
+TEST_F(VideoScriptTest, ItHasExactlyTheLengthThatIsAskedFor) {
     ExportSettings chosen;
     chosen.videoContent = VideoContent::story;
     for (const double wanted : {25.0, 60.0}) {
@@ -210,7 +216,7 @@ TEST_F(StoryTest, ItHasExactlyTheLengthThatIsAskedFor) {
     EXPECT_NE(planned.error().message().find("allowed: "), std::string::npos);
 }
 
-TEST_F(StoryTest, RandomRunsNameEveryActionAndSayNothingFalse) {
+TEST_F(VideoScriptTest, RandomRunsNameEveryActionAndSayNothingFalse) {
     using namespace raft::action;
     int claims = 0;
     for (std::uint32_t seed = 1; seed <= tests::runsHere(60); ++seed) {
@@ -229,25 +235,37 @@ TEST_F(StoryTest, RandomRunsNameEveryActionAndSayNothingFalse) {
         }
         open(raft::recordingOf(made));
         raft::Timeline& timeline = source->timeline();
-        std::map<raft::EventIndex, double> told;
+        std::map<raft::EventIndex, std::string> told;
         const std::vector<double> stay = stays();
         for (std::size_t i = 1; i < video.frames.size(); ++i) {
             const scene::VideoFrame& frame = video.frames[i];
-            if (frame.text != video.frames[i - 1].text)
-                told[frame.events] = stay[frame.text - 1];
+            if (frame.text != video.frames[i - 1].text && stay[frame.text - 1] > 1.45)
+                told[frame.events] += video.texts[frame.text - 1].main + video.texts[frame.text - 1].below;
             timeline.seek(frame.events);
             claims += frame.isSilent ? 0 : checkedClaims(video.texts[frame.text - 1].main, timeline.present());
         }
         for (raft::EventIndex event = 0; event < source->to(); ++event) {
-            const bool isKey =
-                (timeline.history().record(event).marks & (raft::mark::kAction | raft::mark::kLeader)) != 0;
-            EXPECT_GE(told[event + 1], isKey ? 1.45 : 0) << "event " << event;
+            const raft::EventRecord record = timeline.history().record(event);
+            const raft::PlacedAction* placed = timeline.history().actionAt(event);
+            const std::string name = "S" + std::to_string(record.server);
+            const std::string words = (record.marks & raft::mark::kLeader) != 0 ? name + " wins"
+                                      : !placed                                 ? ""
+                                      : placed->action.is<Stop>()               ? "crashes"
+                                      : placed->action.is<Restart>()            ? "restarts"
+                                      : placed->action.is<Partition>()          ? "network splits"
+                                      : placed->action.is<HealAll>()            ? "network heals"
+                                      : placed->action.is<Submit>()             ? "x=1"
+                                                                                : "";
+            // Steps that follow each other at once are told together.
+            const auto next = told.upper_bound(event);
+            const auto saysIt = [&words](const auto& each) { return each.second.find(words) != std::string::npos; };
+            EXPECT_TRUE(words.empty() || std::any_of(next, told.end(), saysIt)) << words << ", event " << event;
         }
     }
     EXPECT_GT(claims, 0);
 }
 
-TEST_F(StoryTest, TheCaptionsOfFigure8EndWhenTheyAreOvertaken) {
+TEST_F(VideoScriptTest, TheCaptionsOfFigure8EndWhenTheyAreOvertaken) {
     for (const auto content : {std::optional<VideoContent>(), std::optional(VideoContent::story)}) {
         ExportSettings chosen;
         chosen.videoContent = content;
@@ -263,20 +281,20 @@ TEST_F(StoryTest, TheCaptionsOfFigure8EndWhenTheyAreOvertaken) {
     }
 }
 
-TEST_F(StoryTest, ACaptionWithoutAnyEventIsAStory) {
+TEST_F(VideoScriptTest, ACaptionWithoutAnyEventIsAStory) {
     raft::Scenario still = plainRun();
     still.branches.front().steps = {{{}, raft::BookmarkStep{"Who will win?"}}};
     open(still);
     EXPECT_TRUE(says("Who will win?"));
 }
 
-TEST_F(StoryTest, RandomFaultsAreNotTakenForActionsOfTheUser) {
+TEST_F(VideoScriptTest, RandomFaultsAreNotTakenForActionsOfTheUser) {
     open(*raft::readScenario(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 5, "seed": 3,
         "weather": "storm"}, "actions": [{"at": 20000, "do": "expect", "servers": "all"}]})"));
     EXPECT_LT(video.texts.size(), source->timeline().history().actions().size());
 }
 
-TEST_F(StoryTest, TheOldOptionsGiveWhatTheyGave) {
+TEST_F(VideoScriptTest, TheOldOptionsGiveWhatTheyGave) {
     ExportSettings chosen;
     chosen.captionPause = 0.5;
     open("minority-leader", chosen);

@@ -10,18 +10,18 @@
 namespace raft {
 
 /// An event related to the one being explained.
-struct StoryLink {
+struct RelatedEvent {
     EventIndex event = 0;
     /// "S5 learns of it"; a template of the context "text".
     Text text;
     /// Whether it came before.
     bool isCause = true;
-    bool operator==(const StoryLink&) const = default;
+    bool operator==(const RelatedEvent&) const = default;
 };
 
 /// The events related to a leader's commit: its append of the entry and its election, then the known events before
 /// `end` in which a server learns of the commit or loses a conflicting entry. `event` is the last one before the
 /// present moment; the result is empty unless a leader commits in it.
-std::vector<StoryLink> storyOf(const Timeline& timeline, const Event& event, EventIndex end);
+std::vector<RelatedEvent> eventsRelatedTo(const Timeline& timeline, const Event& event, EventIndex end);
 
 } // namespace raft

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/explain/Majorities.h"
+
+#include "raftcore/explain/Reach.h"
+
+#include <algorithm>
+
+namespace raft::explaining {
+
+ServerSet reachOf(const Cluster& cluster, ServerId asker, MessageKind request) {
+    // Each kind of reply follows its request.
+    const auto reply = static_cast<MessageKind>(static_cast<std::size_t>(request) + 1);
+    ServerSet reached;
+    for (const Host& host : cluster.hosts()) {
+        const bool isLinked = host.id() == asker ||
+                              (passes(cluster, request, asker, host.id()) && passes(cluster, reply, host.id(), asker));
+        const bool hasRoom = request != MessageKind::appendEntries || host.diskState != DiskState::full;
+        if (host.isActive() && isLinked && (hasRoom || host.id() == asker))
+            reached.insert(host.id());
+    }
+    return reached;
+}
+
+bool reachesMajority(const Cluster& cluster, ServerId asker, MessageKind request) {
+    return cluster.server(asker).configuration.isMajority(reachOf(cluster, asker, request));
+}
+
+ServerSet answersUnderWay(const Cluster& cluster, ServerId asker) {
+    ServerSet senders;
+    for (const InFlight& each : cluster.inFlight()) {
+        if (each.message->to == asker && !isClientParty(each.message->from) && cluster.lossOf(each) == LossReason::none)
+            senders.insert(each.message->from);
+    }
+    for (const Host& host : cluster.hosts()) {
+        const auto isToAsker = [&](const HeldMessage& each) {
+            return each.message.to == asker && passes(cluster, each.message.kind(), host.id(), asker);
+        };
+        const auto isFromAsker = [asker](const InFlight& each) { return each.message->from == asker; };
+        if (host.isActive() && (std::any_of(host.held.begin(), host.held.end(), isToAsker) ||
+                                std::any_of(host.inbox.begin(), host.inbox.end(), isFromAsker)))
+            senders.insert(host.id());
+    }
+    for (const InFlight& each : cluster.findHost(asker)->inbox) {
+        if (!isClientParty(each.message->from))
+            senders.insert(each.message->from);
+    }
+    return senders;
+}
+
+bool mayElect(const Cluster& cluster) {
+    return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), [&cluster](const Host& host) {
+        const ServerState& state = host.server.state();
+        if (!host.isActive())
+            return false;
+        ServerSet voters = reachOf(cluster, host.id(), MessageKind::requestVote);
+        if (state.role == Role::candidate)
+            voters = voters.united(state.votesGranted).united(answersUnderWay(cluster, host.id()));
+        return state.configuration.isMajority(voters);
+    });
+}
+
+Text noElectionText(const Cluster& cluster) {
+    const auto running = static_cast<std::size_t>(std::count_if(cluster.hosts().begin(), cluster.hosts().end(),
+                                                                [](const Host& host) { return host.isActive(); }));
+    const auto isWhole = [&cluster](const Host& host) {
+        return host.server.state().configuration.voters == cluster.servers();
+    };
+    if (running == 0)
+        return QT_TRANSLATE_NOOP("text", "No server runs.");
+    if (2 * running > cluster.hosts().size() || !std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))
+        return QT_TRANSLATE_NOOP("text", "No server reaches a majority, so nobody can be elected.");
+    return {running == 1 ? QT_TRANSLATE_NOOP("text", "Only %1 of %2 servers runs, so nobody can be elected.")
+                         : QT_TRANSLATE_NOOP("text", "Only %1 of %2 servers run, so nobody can be elected."),
+            {number(running), number(cluster.hosts().size())}};
+}
+
+} // namespace raft::explaining

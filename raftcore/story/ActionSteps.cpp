@@ -1,0 +1,369 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/ActionSteps.h"
+
+#include "raftcore/check/DefectText.h"
+#include "raftcore/explain/Reach.h"
+#include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/Followers.h"
+
+namespace raft::story {
+namespace {
+
+/// The message that an action is about.
+std::string messageWords(const Message& message) {
+    if (const auto* reply = std::get_if<RequestVoteReply>(&message.body); reply && reply->voteGranted)
+        return asWords(QT_TRANSLATE_NOOP("text", "A vote"));
+    if (const auto* request = std::get_if<AppendEntries>(&message.body))
+        return asWords(request->entries.empty() ? QT_TRANSLATE_NOOP("text", "A heartbeat")
+                                                : QT_TRANSLATE_NOOP("text", "A message"));
+    switch (message.kind()) {
+    case MessageKind::requestVote:
+    case MessageKind::preVote:
+        return asWords(QT_TRANSLATE_NOOP("text", "A request for a vote"));
+    case MessageKind::installSnapshot:
+        return asWords(QT_TRANSLATE_NOOP("text", "A part of a snapshot"));
+    case MessageKind::timeoutNow:
+    case MessageKind::readIndex:
+    case MessageKind::clientRequest:
+        return asWords(QT_TRANSLATE_NOOP("text", "A request"));
+    default:
+        return asWords(QT_TRANSLATE_NOOP("text", "An answer"));
+    }
+}
+
+/// All messages of a kind.
+std::string blockedWords(std::optional<MessageKind> kind) {
+    if (!kind)
+        return asWords(QT_TRANSLATE_NOOP("text", "All messages"));
+    if (kind == MessageKind::appendEntries)
+        return asWords(QT_TRANSLATE_NOOP("text", "Entries and heartbeats"));
+    if (kind == MessageKind::requestVote || kind == MessageKind::preVote)
+        return asWords(QT_TRANSLATE_NOOP("text", "Requests for votes"));
+    if (kind == MessageKind::requestVoteReply || kind == MessageKind::preVoteReply)
+        return asWords(QT_TRANSLATE_NOOP("text", "Votes"));
+    if (kind == MessageKind::appendEntriesReply)
+        return asWords(QT_TRANSLATE_NOOP("text", "Answers to entries and heartbeats"));
+    return kind == MessageKind::clientReply ? asWords(QT_TRANSLATE_NOOP("text", "Answers to clients"))
+                                            : asWords(QT_TRANSLATE_NOOP("text", "Some messages"));
+}
+
+struct SwitchText {
+    std::optional<bool> action::SetOptions::*option;
+    const char* on;
+    const char* off;
+};
+
+constexpr auto kSwitchTexts = std::to_array<SwitchText>({
+    {&action::SetOptions::noOp,
+     QT_TRANSLATE_NOOP("text", "From now on, a new leader begins its term with an empty entry."),
+     QT_TRANSLATE_NOOP("text", "A new leader no longer begins its term with an empty entry.")},
+    {&action::SetOptions::leaderStickiness,
+     QT_TRANSLATE_NOOP("text", "From now on, a server that hears its leader gives no vote."),
+     QT_TRANSLATE_NOOP("text", "From now on, a server also votes while it hears its leader.")},
+    {&action::SetOptions::preVote,
+     QT_TRANSLATE_NOOP("text", "From now on, a server asks whether it could win before it begins a new term."),
+     QT_TRANSLATE_NOOP("text", "A server no longer asks whether it could win before it begins a new term.")},
+    {&action::SetOptions::checkQuorum,
+     QT_TRANSLATE_NOOP("text", "From now on, a leader steps down if it does not hear from a majority."),
+     QT_TRANSLATE_NOOP("text", "A leader no longer steps down if it does not hear from a majority.")},
+    {&action::SetOptions::leaseReads,
+     QT_TRANSLATE_NOOP("text", "From now on, a leader with a lease answers reads at once."),
+     QT_TRANSLATE_NOOP("text", "Leaders no longer rely on a lease.")},
+    {&action::SetOptions::sessions,
+     QT_TRANSLATE_NOOP("text", "From now on, clients number their commands, so that none is executed twice."),
+     QT_TRANSLATE_NOOP("text", "Clients no longer number their commands.")},
+});
+
+class ActionTeller {
+public:
+    explicit ActionTeller(const Telling& telling)
+        : telling_(telling)
+        , cluster_(telling.cluster)
+        , action_(*telling.event.action) {}
+
+    void tell() const {
+        static_cast<void>(tellOfServer() || tellOfSurroundings() || tellOfLinks() || tellOfMessage() ||
+                          tellOfSettings() || tellOfClient() || tellOfMembers());
+    }
+
+private:
+    [[nodiscard]] std::string nameOf(ServerId id) const { return cluster_.nameOf(id); }
+
+    bool say(Text text, std::vector<ServerId> servers = {}) const {
+        std::erase_if(servers, [](ServerId id) { return id == 0 || isClientParty(id); });
+        telling_.tell(StoryKind::action, std::move(text), std::move(servers));
+        return true;
+    }
+    bool sayOf(ServerId id, const char* sentence) const { return say({sentence, {nameOf(id)}}, {id}); }
+    bool mention(Text text, std::vector<ServerId> servers = {}) const {
+        say(std::move(text), std::move(servers));
+        return telling_.steps.back().isMinor = true;
+    }
+
+    bool tellReturn(ServerId id, const char* sentence) const {
+        sayOf(id, sentence);
+        StoryStep& step = telling_.steps.back();
+        step.commands = missedBy(cluster_, *cluster_.findHost(id));
+        if (!step.commands.empty())
+            addSentences(step.text, {telling_.isSound ? QT_TRANSLATE_NOOP("text", "%1 has missed %2.")
+                                                      : QT_TRANSLATE_NOOP("text", "%1 lacks %2."),
+                                     {nameOf(id), commandNames(step.commands)}});
+        return true;
+    }
+
+    [[nodiscard]] bool tellOfServer() const {
+        if (const auto* stop = action_.as<action::Stop>())
+            return sayOf(stop->server,
+                         isTampering(action_)
+                             ? QT_TRANSLATE_NOOP("text", "%1 crashes, and its disk forgets what it had last written.")
+                             : QT_TRANSLATE_NOOP("text", "%1 crashes."));
+        if (const auto* restart = action_.as<action::Restart>())
+            return tellReturn(restart->server, QT_TRANSLATE_NOOP("text", "%1 restarts."));
+        if (const auto* pause = action_.as<action::Pause>())
+            return sayOf(pause->server, QT_TRANSLATE_NOOP("text", "%1 is paused."));
+        if (const auto* resume = action_.as<action::Resume>())
+            return tellReturn(resume->server, QT_TRANSLATE_NOOP("text", "%1 runs again."));
+        if (const auto* timeout = action_.as<action::Timeout>())
+            return sayOf(timeout->server, QT_TRANSLATE_NOOP("text", "The election timer of %1 runs out."));
+        if (action_.is<action::Heartbeat>() && telling_.host)
+            return mention({QT_TRANSLATE_NOOP("text", "%1 sends a heartbeat."), {telling_.name()}},
+                           {telling_.host->id()});
+        if (const auto* snapshot = action_.as<action::TakeSnapshot>())
+            return mention({QT_TRANSLATE_NOOP("text", "%1 is asked for a snapshot."), {nameOf(snapshot->server)}},
+                           {snapshot->server});
+        if (action_.is<action::AlignTimers>())
+            return say(QT_TRANSLATE_NOOP("text", "The election timers are set to run out together."));
+        return action_.is<action::SpreadTimers>() &&
+               say(QT_TRANSLATE_NOOP("text", "The election timers are set far apart."));
+    }
+
+    [[nodiscard]] bool tellOfSurroundings() const {
+        if (const auto* clock = action_.as<action::Clock>()) {
+            if (!clock->speed)
+                return sayOf(clock->server, QT_TRANSLATE_NOOP("text", "The clock of %1 jumps."));
+            return sayOf(clock->server,
+                         *clock->speed < kCertain   ? QT_TRANSLATE_NOOP("text", "The clock of %1 runs slow.")
+                         : *clock->speed > kCertain ? QT_TRANSLATE_NOOP("text", "The clock of %1 runs fast.")
+                                                    : QT_TRANSLATE_NOOP("text", "The clock of %1 keeps time again."));
+        }
+        if (const auto* disk = action_.as<action::Disk>())
+            return sayOf(
+                disk->server,
+                std::array{QT_TRANSLATE_NOOP("text", "The disk of %1 works normally again."),
+                           QT_TRANSLATE_NOOP("text", "The disk of %1 becomes slow."),
+                           QT_TRANSLATE_NOOP("text", "The disk of %1 is full."),
+                           QT_TRANSLATE_NOOP(
+                               "text", "%1 loses all that was on its disk.")}[static_cast<std::size_t>(disk->state)]);
+        const auto* priority = action_.as<action::SetPriority>();
+        return priority && mention({QT_TRANSLATE_NOOP("text", "%1 gets the priority %2 in elections."),
+                                    {nameOf(priority->server), number(priority->priority)}},
+                                   {priority->server});
+    }
+
+    [[nodiscard]] bool tellPartition(const action::Partition& partition) const {
+        std::string groups;
+        ServerSet rest = cluster_.servers();
+        const auto add = [&](const ServerSet& group) {
+            groups += (groups.empty() || group.empty() ? "" : " | ") + serverNames(group, cluster_);
+            rest = rest.without(group);
+        };
+        for (const std::vector<ServerId>& members : partition.groups) {
+            ServerSet group;
+            for (const ServerId id : members)
+                group.insert(id);
+            add(group);
+        }
+        add(ServerSet(rest));
+        return say({QT_TRANSLATE_NOOP("text", "The network splits: %1."), {groups}},
+                   serversWith(0, cluster_.servers()));
+    }
+
+    [[nodiscard]] bool tellBlockade(const Blockade& blockade) const {
+        const char* sentence = blockade.from == 0
+                                   ? (blockade.to == 0 ? QT_TRANSLATE_NOOP("text", "%1 no longer get through.")
+                                                       : QT_TRANSLATE_NOOP("text", "%1 no longer get to %3."))
+                               : blockade.to == 0 ? QT_TRANSLATE_NOOP("text", "%1 from %2 no longer get through.")
+                                                  : QT_TRANSLATE_NOOP("text", "%1 from %2 no longer get to %3.");
+        return mention({sentence, {blockedWords(blockade.message), nameOf(blockade.from), nameOf(blockade.to)}},
+                       {blockade.from, blockade.to});
+    }
+
+    [[nodiscard]] bool tellOfLinks() const {
+        if (const auto* cut = action_.as<action::Cut>())
+            return say({cut->oneWay ? QT_TRANSLATE_NOOP("text", "Messages from %1 no longer get to %2.")
+                                    : QT_TRANSLATE_NOOP("text", "The link between %1 and %2 is cut."),
+                        {nameOf(cut->from), nameOf(cut->to)}},
+                       {cut->from, cut->to});
+        if (const auto* heal = action_.as<action::Heal>())
+            return say({heal->oneWay ? QT_TRANSLATE_NOOP("text", "The link from %1 to %2 is healed.")
+                                     : QT_TRANSLATE_NOOP("text", "The link between %1 and %2 is healed."),
+                        {nameOf(heal->from), nameOf(heal->to)}},
+                       {heal->from, heal->to});
+        if (const auto* partition = action_.as<action::Partition>())
+            return tellPartition(*partition);
+        if (action_.is<action::HealAll>())
+            return say(QT_TRANSLATE_NOOP("text", "The network heals."));
+        if (const auto* block = action_.as<action::Block>())
+            return tellBlockade(block->blockade);
+        return action_.is<action::Unblock>() &&
+               mention(cluster_.network().blockades().empty()
+                           ? QT_TRANSLATE_NOOP("text", "Messages are no longer blocked.")
+                           : QT_TRANSLATE_NOOP("text", "Fewer messages are blocked."));
+    }
+
+    [[nodiscard]] bool tellOfMessage() const {
+        const auto* send = action_.as<action::Send>();
+        const Message* message = send                     ? &send->message
+                                 : telling_.event.message ? &*telling_.event.message->message
+                                                          : nullptr;
+        const char* sentence =
+            send                              ? QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is made up.")
+            : action_.is<action::Drop>()      ? QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is dropped.")
+            : action_.is<action::Delay>()     ? QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is delayed.")
+            : action_.is<action::Duplicate>() ? QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is duplicated.")
+            : action_.is<action::Deliver>()   ? QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is delivered now.")
+                                              : nullptr;
+        if (!sentence || !message)
+            return false;
+        say({sentence, {messageWords(*message), nameOf(message->from), nameOf(message->to)}},
+            {message->from, message->to});
+        StoryStep& step = telling_.steps.back();
+        // A storm does this many times a second.
+        step.isMinor = action_.is<action::Deliver>() || !cluster_.weather().isCalm();
+        if (const auto* request = std::get_if<AppendEntries>(&message->body)) {
+            Index index = request->prevLogIndex;
+            for (const Entry& entry : request->entries) {
+                if (++index; entry.command() && entry.command()->isNamed())
+                    step.commands.push_back({index, entry});
+            }
+        }
+        if (!step.commands.empty())
+            addSentences(step.text, {QT_TRANSLATE_NOOP("text", "It carries %1."), {commandNames(step.commands)}});
+        return true;
+    }
+
+    [[nodiscard]] bool tellTiming(const action::SetTiming& timing) const {
+        const auto range = [](TimeRange times) {
+            return asFigure(milliseconds(times.low)) +
+                   (times.high == times.low ? "" : "–" + asFigure(milliseconds(times.high)));
+        };
+        if (timing.latency && timing.from != 0 && timing.to != 0)
+            return say({QT_TRANSLATE_NOOP("text", "Messages from %2 to %3 now take %1 ms."),
+                        {range(*timing.latency), nameOf(timing.from), nameOf(timing.to)}},
+                       {timing.from, timing.to});
+        if (timing.electionTimeout)
+            return say(
+                {QT_TRANSLATE_NOOP("text", "Election timers now run for %1 ms."), {range(*timing.electionTimeout)}});
+        if (timing.latency && timing.from == 0 && timing.to == 0)
+            return say({QT_TRANSLATE_NOOP("text", "Messages now take %1 ms."), {range(*timing.latency)}});
+        if (timing.loss)
+            return say(*timing.loss > 0 ? QT_TRANSLATE_NOOP("text", "Some messages get lost from now on.")
+                                        : QT_TRANSLATE_NOOP("text", "Fewer messages get lost from now on."));
+        if (timing.electionTimers == TimerMode::automatic || timing.heartbeats == TimerMode::automatic)
+            return mention(QT_TRANSLATE_NOOP("text", "The timers run by themselves now."));
+        return mention(QT_TRANSLATE_NOOP("text", "The timing changes."));
+    }
+
+    /// One switch is told by what it does. Several at once only set the scene.
+    [[nodiscard]] bool tellOptions(const action::SetOptions& set) const {
+        for (const SwitchText& each : kSwitchTexts) {
+            action::SetOptions alone{};
+            alone.*each.option = set.*each.option;
+            if (set.*each.option && set == alone)
+                return say(*(set.*each.option) ? each.on : each.off);
+        }
+        return mention(QT_TRANSLATE_NOOP("text", "The settings of the protocol change."));
+    }
+
+    [[nodiscard]] bool tellOfSettings() const {
+        if (const auto* timing = action_.as<action::SetTiming>())
+            return tellTiming(*timing);
+        if (const auto* options = action_.as<action::SetOptions>())
+            return tellOptions(*options);
+        if (const auto* weather = action_.as<action::SetWeather>())
+            return say(weather->weather.isCalm() ? QT_TRANSLATE_NOOP("text", "The random faults end.")
+                                                 : QT_TRANSLATE_NOOP("text", "Faults happen at random from now on."));
+        if (const auto* load = action_.as<action::SetLoad>())
+            return say(load->load.isOn() ? QT_TRANSLATE_NOOP("text", "Clients keep sending commands from now on.")
+                                         : QT_TRANSLATE_NOOP("text", "The clients send no new commands."));
+        return action_.is<action::SetDefects>() &&
+               say(explaining::followsEveryRule(cluster_)
+                       ? QT_TRANSLATE_NOOP("text", "The servers keep every rule again.")
+                       : defectsText(cluster_));
+    }
+
+    /// What a server makes of it usually replaces this step.
+    [[nodiscard]] bool tellOfClient() const {
+        if (const auto* submit = action_.as<action::Submit>()) {
+            const std::vector<IndexedEntry> command{{0, Entry{0, Shared(submit->command)}}};
+            mention({QT_TRANSLATE_NOOP("text", "A client is given %1 to send."), {commandNames(command)}});
+            telling_.steps.back().commands = command;
+            return true;
+        }
+        const auto* read = action_.as<action::Read>();
+        return read && telling_.host &&
+               say({QT_TRANSLATE_NOOP("text", "A client asks %1 for %2."),
+                    {telling_.name(), shortened(printable(read->key), 24)}},
+                   {telling_.host->id()});
+    }
+
+    [[nodiscard]] bool tellOfMembers() const {
+        if (const auto* transfer = action_.as<action::Transfer>();
+            transfer && telling_.host && telling_.state().transferTarget != 0)
+            return say({QT_TRANSLATE_NOOP("text", "%1 begins to transfer its leadership to %2."),
+                        {telling_.name(), nameOf(telling_.state().transferTarget)}},
+                       {telling_.host->id(), telling_.state().transferTarget});
+        if (action_.is<action::Transfer>())
+            return say(QT_TRANSLATE_NOOP("text", "The leader is asked to transfer its leadership."));
+        if (const auto* add = action_.as<action::AddServer>())
+            return sayOf(add->server, QT_TRANSLATE_NOOP("text", "%1 is to join the cluster."));
+        if (const auto* remove = action_.as<action::RemoveServer>())
+            return sayOf(remove->server, QT_TRANSLATE_NOOP("text", "%1 is to leave the cluster."));
+        if (const auto* promote = action_.as<action::Promote>())
+            return sayOf(promote->server, QT_TRANSLATE_NOOP("text", "%1 is to become a voter."));
+        if (const auto* change = action_.as<action::ChangeConfiguration>()) {
+            ServerSet voters;
+            for (const ServerId id : change->voters)
+                voters.insert(id);
+            return say({QT_TRANSLATE_NOOP("text", "The voters are to be %1."), {serverNames(voters, cluster_)}},
+                       change->voters);
+        }
+        return action_.is<action::LeaveJoint>() && say(QT_TRANSLATE_NOOP("text", "The joint configuration is to end."));
+    }
+
+    const Telling& telling_;
+    const Cluster& cluster_;
+    const Action& action_;
+};
+
+} // namespace
+
+Text defectsText(const Cluster& cluster) {
+    constexpr std::size_t kMostNamed = 2;
+    Text text;
+    for (std::size_t i = 0; i < kDefects && text.next.size() + 1 < kMostNamed; ++i) {
+        const auto defect = static_cast<Defect>(i);
+        ServerSet careless;
+        for (const Host& host : cluster.hosts()) {
+            if (host.server.defects().has(defect))
+                careless.insert(host.id());
+        }
+        if (!careless.empty())
+            addSentences(text, {careless == cluster.servers()
+                                    ? QT_TRANSLATE_NOOP("text", "Each server has this mistake: “%1”.")
+                                    : QT_TRANSLATE_NOOP("text", "This mistake is built into %2: “%1”."),
+                                {asWords(defectText(defect).title), serverNames(careless, cluster)}});
+    }
+    return text;
+}
+
+void tellAction(const Telling& telling) { ActionTeller(telling).tell(); }
+
+bool isTampering(const Action& action) {
+    const auto* stop = action.as<action::Stop>();
+    const auto* disk = action.as<action::Disk>();
+    return action.is<action::Send>() || (stop && (stop->lostEntries > 0 || stop->lostVote)) ||
+           (disk && disk->state == DiskState::lost);
+}
+
+} // namespace raft::story

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/story/Telling.h"
+
+// What somebody did, in plain words.
+
+namespace raft::story {
+
+/// Tells the event's action, without what it leads to. Nothing for what a guest reports.
+void tellAction(const Telling& telling);
+
+/// Names the rule that servers leave out; empty if they keep all.
+Text defectsText(const Cluster& cluster);
+
+/// Whether the action takes away what Raft relies on: it makes up a message, or takes from a disk what was written.
+bool isTampering(const Action& action);
+
+} // namespace raft::story

@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+raftarium_library(raftcore_story PRECOMPILED core_headers LINKS raftcore_explain raftcore_trace)

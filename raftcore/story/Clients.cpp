@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Clients.h"
+
+#include "raftcore/simulation/actions/ClientActions.h"
+
+#include <algorithm>
+
+namespace raft::story {
+
+static IndexedEntry unloggedCommand(const Request& request) { return {0, Entry{0, request.command}}; }
+
+static Text refusalText(const Telling& telling, const Request& request) {
+    if (telling.reason(Reason::commandHeldBack))
+        return {QT_TRANSLATE_NOOP("text", "%1 refuses, because it is transferring its leadership."), {telling.name()}};
+    if (telling.reason(Reason::commandWithoutRoom))
+        return {QT_TRANSLATE_NOOP("text", "%1 refuses, because its disk is full."), {telling.name()}};
+    if (telling.reason(Reason::commandRefusedFull))
+        return {QT_TRANSLATE_NOOP("text", "%1 refuses, because too many commands are waiting."), {telling.name()}};
+    if (leads(*telling.host))
+        return {QT_TRANSLATE_NOOP("text", "%1 refuses."), {telling.name()}};
+    if (request.hint == 0 || request.hint == telling.host->id())
+        return {QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses."), {telling.name()}};
+    return {QT_TRANSLATE_NOOP("text", "%1 does not lead, and sends the client to %2."),
+            {telling.name(), telling.cluster.nameOf(request.hint)}};
+}
+
+void Clients::observe(const Telling& telling) {
+    const Event& event = telling.event;
+    const bool isOrder = event.action && event.action->is<action::Submit, action::Read>();
+    for (const Request& request : event.requests) {
+        const bool isOwn = isOrder && request.event == event.record.index && telling.host && !request.isObserved;
+        if (isOwn && request.status == RequestStatus::refused) {
+            telling.dropActionStep();
+            Text text(kSent, {telling.name(), commandNames({unloggedCommand(request)})});
+            addSentences(text, refusalText(telling, request));
+            telling.tell(StoryKind::command, std::move(text), {telling.host->id()}, {unloggedCommand(request)});
+            continue;
+        }
+        if (isOwn && request.command->kind == CommandKind::get)
+            beginRead(telling, request);
+        if (const auto read = reads_.find(request.id); read != reads_.end() && request.status != RequestStatus::waiting)
+            endRead(telling, request, reads_.extract(read).mapped());
+        else if (request.client != 0 && request.read && request.status == RequestStatus::answered &&
+                 !std::exchange(isLoadReadTold_, true))
+            endRead(telling, request, {});
+    }
+    if (!telling.cluster.clients().empty() || !reads_.empty())
+        tellRoutine(telling);
+}
+
+void Clients::beginRead(const Telling& telling, const Request& request) {
+    const Cluster& cluster = telling.cluster;
+    const Host& latest =
+        *std::max_element(cluster.hosts().begin(), cluster.hosts().end(), [](const Host& a, const Host& b) {
+            return a.server.state().lastApplied < b.server.state().lastApplied;
+        });
+    reads_[request.id] = {latest.server.state().lastApplied, latest.store.read(request.command->key)};
+    // A read through the log was told as a command.
+    StoryStep* step = telling.actionStep();
+    if (!step || !request.read)
+        return;
+    if (request.status == RequestStatus::answered)
+        return telling.dropActionStep();
+    step->commands = {unloggedCommand(request)};
+    const ServerId id = telling.host->id();
+    const bool hasFullDisk = std::any_of(cluster.hosts().begin(), cluster.hosts().end(),
+                                         [](const Host& each) { return each.diskState == DiskState::full; });
+    if (isPredictable(cluster) && leads(*telling.host) && !hasFullDisk && !mayCommitNewEntries(cluster, id)) {
+        step->kind = StoryKind::read;
+        addSentences(step->text,
+                     {QT_TRANSLATE_NOOP("text", "%1 cannot answer, because no majority confirms that it still leads."),
+                      {telling.name()}});
+    }
+}
+
+void Clients::endRead(const Telling& telling, const Request& request, const Latest& latest) {
+    const std::string server = telling.cluster.nameOf(request.server);
+    const std::string key = shortened(printable(request.command->key), 24);
+    const auto valueOf = [](const Result& result) { return shortened(printable(result.value.text()), 24); };
+    Text text(QT_TRANSLATE_NOOP("text", "The client that asked %1 for %2 gets no value."), {server, key});
+    if (request.status == RequestStatus::answered) {
+        text = request.result.kind == ResultKind::value
+                   ? Text(QT_TRANSLATE_NOOP("text", "A client reads %2=%3 from %1."),
+                          {server, key, valueOf(request.result)})
+                   : Text(QT_TRANSLATE_NOOP("text", "A client reads from %1 that %2 has no value."), {server, key});
+        const bool isStale =
+            telling.cluster.server(request.server).lastApplied < latest.applied && request.result != latest.value;
+        if (isStale && latest.value.kind == ResultKind::value)
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "That is out of date: %1 was already %2 when it asked."),
+                                {key, valueOf(latest.value)}});
+        else if (isStale)
+            addSentences(text, QT_TRANSLATE_NOOP("text", "That is out of date."));
+        if (telling.reason(Reason::readLocally))
+            addSentences(
+                text, {QT_TRANSLATE_NOOP("text", "The client wanted a local read, so %1 has asked nobody."), {server}});
+        else if (telling.reason(Reason::readByLease))
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 trusts its lease, and has asked nobody."), {server}});
+    }
+    telling.tell(StoryKind::read, std::move(text), {request.server}, {unloggedCommand(request)});
+}
+
+bool Clients::isFirst(Reason reason, const Telling& telling) {
+    if (!telling.reason(reason) || std::find(told_.begin(), told_.end(), reason) != told_.end())
+        return false;
+    told_.push_back(reason);
+    return true;
+}
+
+void Clients::tellRoutine(const Telling& telling) {
+    if (isFirst(Reason::clientRetries, telling))
+        telling.tell(StoryKind::command,
+                     QT_TRANSLATE_NOOP("text", "A client has no result yet, and sends its request again."), {});
+    if (!telling.host)
+        return;
+    if (isFirst(Reason::commandKnown, telling))
+        telling.tellOfHost(
+            StoryKind::command,
+            QT_TRANSLATE_NOOP("text", "%1 recognises a command by its session, and does not execute it again."));
+    if (isFirst(Reason::readAwaitsCommit, telling))
+        telling.tellOfHost(
+            StoryKind::read,
+            QT_TRANSLATE_NOOP("text", "%1 lets the read wait until an entry of its own term is committed."));
+    if (!telling.event.action && !leads(*telling.host) && telling.state().leader != 0 &&
+        isFirst(Reason::commandRefused, telling))
+        telling.tellOfHost(StoryKind::command,
+                           QT_TRANSLATE_NOOP("text", "%1 does not lead, and sends the client to %2."),
+                           {telling.cluster.nameOf(telling.state().leader)});
+}
+
+} // namespace raft::story

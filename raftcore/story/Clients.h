@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/story/Telling.h"
+
+#include <map>
+
+// The part of a story that is about what clients hear: reads, refusals and second attempts.
+
+namespace raft::story {
+
+class Clients {
+public:
+    void observe(const Telling& telling);
+
+private:
+    /// What the most advanced server had when a read began.
+    struct Latest {
+        Index applied = 0;
+        Result value{};
+    };
+
+    void beginRead(const Telling& telling, const Request& request);
+    void endRead(const Telling& telling, const Request& request, const Latest& latest);
+    void tellRoutine(const Telling& telling);
+    [[nodiscard]] bool isFirst(Reason reason, const Telling& telling);
+
+    /// The reads that the user has started, by the number of their request.
+    std::map<std::uint64_t, Latest> reads_;
+    /// What happens to the clients of a load is told once.
+    std::vector<Reason> told_;
+    bool isLoadReadTold_ = false;
+};
+
+} // namespace raft::story

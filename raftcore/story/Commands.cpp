@@ -1,0 +1,378 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Commands.h"
+
+#include "raftcore/simulation/actions/ClientActions.h"
+#include "raftcore/simulation/actions/SettingActions.h"
+
+#include <algorithm>
+
+namespace raft::story {
+
+/// Opening a session is no command of a user.
+static bool isCommandEntry(const Entry& entry) {
+    return entry.command() && entry.command()->kind != CommandKind::openSession &&
+           entry.command()->kind != CommandKind::noOp;
+}
+
+static bool hasWholeLog(const Host& host) { return !host.knowledge || host.knowledge->hasWholeLog(); }
+
+static bool holdsEntry(const Log& log, Index index, Term term) { return log.has(index) && log.termAt(index) == term; }
+
+Commands::Commands(const Cluster& start) : committed_(start.committed().lastIndex()), countedAt_(start.now()) {
+    for (const Host& host : start.hosts()) {
+        const Log& log = host.server.state().persistent.log;
+        logs_.resize(std::max<std::size_t>(logs_.size(), host.id() + 1));
+        logs_[host.id()] = {log.lastIndex(), log.hash()};
+        for (Index index = std::max(committed_, log.baseIndex()) + 1; hasWholeLog(host) && index <= log.lastIndex();
+             ++index) {
+            if (!isCommandEntry(log.at(index)))
+                continue;
+            Open& open = open_.try_emplace({index, log.termAt(index)}, Open{log.at(index)}).first->second;
+            open.holders.insert(host.id());
+            open.isRetried = !start.clients().empty();
+        }
+    }
+}
+
+void Commands::observe(const Telling& telling) {
+    justDeleted_.clear();
+    const auto* submit = telling.event.action ? telling.event.action->as<action::Submit>() : nullptr;
+    if (const auto* timing = telling.event.action ? telling.event.action->as<action::SetTiming>() : nullptr)
+        isTimed_ = isTimed_ || (timing->latency && (timing->from != 0 || timing->to != 0));
+    if (submit && telling.reason(Reason::clientEnqueues))
+        awaited_.push_back(submit->command);
+    if (telling.host && hasWholeLog(*telling.host)) {
+        followLog(telling);
+        if (telling.reason(Reason::commitHeldBack))
+            tellOldTerm(telling);
+        if ((telling.event.record.marks & mark::kLeader) != 0)
+            tellLack(telling);
+    }
+    if (telling.cluster.committed().lastIndex() > committed_)
+        commit(telling);
+    // The last copy can also be on a disk whose write ends, or in a message that is lost.
+    if (!orphans_.empty())
+        checkCopies(telling);
+    if (!counted_.empty() && telling.event.record.time >= countedAt_ + countEvery_) {
+        constexpr Time kLongestSilence = 16'000'000;
+        countEvery_ = std::min(2 * countEvery_, kLongestSilence);
+        flush(telling);
+    }
+}
+
+void Commands::followLog(const Telling& telling) {
+    const ServerId id = telling.host->id();
+    const Log& log = telling.state().persistent.log;
+    if (logs_.size() <= id)
+        logs_.resize(id + 1);
+    const LogSeen before = std::exchange(logs_[id], {log.lastIndex(), log.hash()});
+    if (before.hash == log.hash() && before.last == log.lastIndex())
+        return;
+    Index kept = before.last;
+    if (before.last < log.baseIndex() || before.last > log.lastIndex() || log.hashUpTo(before.last) != before.hash) {
+        kept = telling.cluster.justDeleted().first > 0 ? telling.cluster.justDeleted().first - 1 : 0;
+        noteDeletions(telling, kept + 1);
+        if (!telling.isSound && telling.cluster.justDeleted().first > 0)
+            tellCommittedDeleted(telling, kept + 1, before.last);
+    }
+    if (!telling.isSound)
+        tellArrivalOverCommitted(telling, kept);
+    for (Index index = std::max({kept, log.baseIndex(), committed_}) + 1; index <= log.lastIndex(); ++index) {
+        const Key key{index, log.termAt(index)};
+        // A follower can get an entry that was already called lost.
+        const bool isOwn = leads(*telling.host) && key.second == telling.state().persistent.currentTerm;
+        // A message that was made up can have put something else in that place.
+        if (const auto other = open_.find(key); isOwn && other != open_.end() && other->second.entry != log.at(index))
+            open_.erase(other);
+        auto open = open_.find(key);
+        if (open == open_.end() && isCommandEntry(log.at(index)) &&
+            (isOwn || telling.host->isGuest() || !telling.isSound)) {
+            open = open_.emplace(key, Open{log.at(index)}).first;
+            if (isOwn)
+                tellArrival(telling, {index, log.at(index)}, open->second);
+        }
+        if (open != open_.end())
+            open->second.holders.insert(id);
+    }
+}
+
+/// Only a broken rule or a lying disk makes this possible.
+void Commands::tellCommittedDeleted(const Telling& telling, Index from, Index last) {
+    const Log& log = telling.state().persistent.log;
+    std::vector<IndexedEntry> deleted;
+    for (auto each = done_.lower_bound({from, 0}); each != done_.end() && each->first.first <= last; ++each) {
+        if (each->second.holders.contains(telling.host->id()) &&
+            !holdsEntry(log, each->first.first, each->first.second)) {
+            each->second.holders.erase(telling.host->id());
+            deleted.push_back({each->first.first, each->second.entry});
+        }
+    }
+    if (!deleted.empty())
+        telling.tell(StoryKind::overwritten,
+                     counted(deleted.size(), QT_TRANSLATE_NOOP("text", "%1 deletes %2, although it was committed."),
+                             QT_TRANSLATE_NOOP("text", "%1 deletes %2, although they were committed."),
+                             {telling.name(), commandNames(deleted)}),
+                     {telling.host->id()}, deleted);
+}
+
+/// A leader that lacks committed entries puts a new command in the place of one of them.
+void Commands::tellArrivalOverCommitted(const Telling& telling, Index kept) const {
+    const Log& log = telling.state().persistent.log;
+    const Index last = log.lastIndex();
+    if (!telling.event.action || !leads(*telling.host) || last <= kept || last > committed_ || !log.has(last) ||
+        !isCommandEntry(log.at(last)))
+        return;
+    const std::vector<IndexedEntry> command{{last, log.at(last)}};
+    telling.dropActionStep();
+    Text text(kSent, {telling.name(), commandNames(command)});
+    addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 stores it as entry %2, although another entry %2 is committed."),
+                        {telling.name(), number(last)}});
+    telling.tell(StoryKind::command, std::move(text), {telling.host->id()}, command);
+}
+
+void Commands::noteDeletions(const Telling& telling, Index from) {
+    const ServerState& state = telling.state();
+    std::vector<IndexedEntry> news;
+    bool wasOnMajority = false;
+    for (auto each = open_.lower_bound({from, 0}); each != open_.end(); ++each) {
+        auto& [key, open] = *each;
+        if (!open.holders.contains(state.id) || holdsEntry(state.persistent.log, key.first, key.second))
+            continue;
+        open.wasOnMajority = open.wasOnMajority || state.configuration.isMajority(open.holders);
+        open.holders.erase(state.id);
+        justDeleted_.push_back({key.first, open.entry});
+        if (open.holders.empty())
+            orphans_.push_back(key);
+        else if (!open.isCounted && !std::exchange(open.isDeletionTold, true)) {
+            news.push_back(justDeleted_.back());
+            wasOnMajority = open.wasOnMajority;
+        }
+    }
+    for (auto each = doomed_.lower_bound({from, 0}); each != doomed_.end();) {
+        auto& [key, open] = *each;
+        if (open.holders.contains(state.id) && !holdsEntry(state.persistent.log, key.first, key.second)) {
+            open.holders.erase(state.id);
+            justDeleted_.push_back({key.first, open.entry});
+        }
+        each = open.holders.empty() ? doomed_.erase(each) : std::next(each);
+    }
+    if (news.empty() || telling.cluster.justDeleted().first == 0)
+        return;
+    Text text(QT_TRANSLATE_NOOP("text", "%1 deletes %2, because the leader's log has something else there."),
+              {telling.name(), commandNames(news)});
+    if (wasOnMajority && news.size() == 1 && telling.isSound)
+        addSentences(text, QT_TRANSLATE_NOOP("text", "A majority held it, but it was not committed."));
+    telling.tell(StoryKind::overwritten, std::move(text), {state.id}, std::move(news));
+}
+
+/// A client gives each attempt its session's numbers.
+static bool isSameOrder(const Command& one, const Command& other) { return one.text() == other.text(); }
+
+void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, Open& open) {
+    constexpr std::size_t kNamedOfLoad = 3;
+    const Cluster& cluster = telling.cluster;
+    const ServerId id = telling.host->id();
+    const Command& words = *command.entry.command();
+    const auto awaited = std::find_if(awaited_.begin(), awaited_.end(),
+                                      [&words](const Command& each) { return isSameOrder(each, words); });
+    const bool isByHand = telling.event.action && !telling.host->isGuest();
+    if (awaited != awaited_.end())
+        awaited_.erase(awaited);
+    else if (!isByHand)
+        open.isCounted = ++fromLoad_ > kNamedOfLoad;
+    open.isRetried = !isByHand && (!cluster.clients().empty() || telling.host->isGuest());
+    open.since = telling.event.record.time;
+    const bool isStuck = (!open.isCounted || stuckTerm_ != command.entry.term) && isPredictable(cluster) &&
+                         !mayCommitNewEntries(cluster, id);
+    if (open.isCounted && !isStuck)
+        return;
+    telling.dropActionStep();
+    Text text(words.isNamed() ? kSent : QT_TRANSLATE_NOOP("text", "%1 gets a command, and stores it as %2."),
+              {telling.name(), commandNames({command})});
+    if (isStuck) {
+        stuckTerm_ = command.entry.term;
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 cannot commit that."), {telling.name()}});
+        addSentences(text, shortfallOf(cluster, id, MessageKind::appendEntries));
+    }
+    telling.tell(isStuck ? StoryKind::stuck : StoryKind::command, std::move(text), {id}, {command});
+}
+
+void Commands::tellOldTerm(const Telling& telling) {
+    const ServerState& state = telling.state();
+    const Log& log = state.persistent.log;
+    const Index index = telling.reason(Reason::commitHeldBack)->values[0];
+    const auto open = log.has(index) ? open_.find({index, log.termAt(index)}) : open_.end();
+    if (open == open_.end() || oldEntryTerm_ == state.persistent.currentTerm)
+        return;
+    // With an entry of its own on the way, the leader waits no longer than for any other commit.
+    const bool hasOwnEntry = log.lastTerm() == state.persistent.currentTerm;
+    const Options& options = telling.cluster.options();
+    if (hasOwnEntry && (options.noOp || options.entriesPerMessage > log.lastIndex() - index) &&
+        reachesMajority(telling.cluster, state.id, MessageKind::appendEntries))
+        return;
+    oldEntryTerm_ = state.persistent.currentTerm;
+    const ServerSet voters = state.configuration.allVoters();
+    const std::vector<IndexedEntry> command{{index, open->second.entry}};
+    Text text(QT_TRANSLATE_NOOP("text", "%1 of %2 servers hold %3, but it is from an earlier term."),
+              {number(open->second.holders.intersection(voters).size()), number(voters.size()), commandNames(command)});
+    addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 can commit it only together with an entry of its own term."),
+                        {telling.name()}});
+    telling.tell(StoryKind::stuck, std::move(text), serversWith(state.id, open->second.holders), command).isMinor =
+        !open->second.entry.command()->isNamed();
+}
+
+/// Adds to the step of a new leader what it does not hold.
+void Commands::tellLack(const Telling& telling) const {
+    constexpr std::size_t kMostOpen = 16;
+    if (open_.size() > kMostOpen || telling.steps.empty() || telling.steps.back().kind != StoryKind::leader ||
+        telling.steps.back().event != telling.event.record.index)
+        return;
+    StoryStep& step = telling.steps.back();
+    for (const auto& [key, open] : open_) {
+        if (!open.isCounted && open.entry.command()->isNamed() && !open.holders.empty() &&
+            !open.holders.contains(telling.host->id()))
+            step.commands.push_back({key.first, open.entry});
+    }
+    if (!step.commands.empty())
+        addSentences(step.text,
+                     {QT_TRANSLATE_NOOP("text", "The new leader does not hold %1."), {commandNames(step.commands)}});
+}
+
+void Commands::commit(const Telling& telling) {
+    const Log& log = telling.cluster.committed();
+    committed_ = log.lastIndex();
+    std::vector<IndexedEntry> done;
+    std::vector<Key> replaced;
+    bool hasOldEntries = false;
+    Time since = kNever;
+    for (auto each = open_.begin(); each != open_.end() && each->first.first <= committed_;) {
+        const auto& [key, open] = *each;
+        // What every server has already compacted was in all their logs.
+        const bool isDone = log.has(key.first) ? log.at(key.first) == open.entry
+                                               : telling.host && open.holders.contains(telling.host->id());
+        if (!isDone) {
+            replaced.push_back(key);
+            ++each;
+            continue;
+        }
+        (open.isCounted ? counted_ : done).push_back({key.first, open.entry});
+        hasOldEntries = hasOldEntries || (!open.isCounted && key.second < log.lastTerm());
+        since = open.since;
+        if (constexpr std::size_t kMostDone = 16;
+            !open.isCounted && done_.emplace(key, open).second && done_.size() > kMostDone)
+            done_.erase(done_.begin());
+        each = open_.erase(each);
+    }
+    if (!done.empty())
+        tellCommitted(telling, std::move(done), hasOldEntries, since);
+    if (!replaced.empty())
+        tellLost(telling, replaced, true);
+}
+
+void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> commands, bool hasOldEntries,
+                             Time since) {
+    constexpr std::size_t kRemembered = 4;
+    const Command& first = *commands.front().entry.command();
+    const auto isSame = [&first](const Command& each) { return each == first; };
+    const bool isAgain = commands.size() == 1 && first.isNamed() && !telling.cluster.clients().empty() &&
+                         std::any_of(named_.begin(), named_.end(), isSame);
+    for (const IndexedEntry& each : commands)
+        named_.push_back(*each.entry.command());
+    named_.erase(named_.begin(), named_.end() - static_cast<std::ptrdiff_t>(std::min(named_.size(), kRemembered)));
+    Text text = counted(commands.size(), isAgain ? kCommittedAgain : QT_TRANSLATE_NOOP("text", "%1 is committed."),
+                        QT_TRANSLATE_NOOP("text", "%1 are committed."), {commandNames(commands, Place::atBeginning)});
+    if (hasOldEntries && telling.isSound)
+        addSentences(
+            text, QT_TRANSLATE_NOOP(
+                      "text", "A majority holds an entry of the leader's own term, and that commits all before it."));
+    else if (constexpr Time kMillisecond = 1'000; isTimed_ && since != kNever && commands.size() == 1)
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "That took %1 ms."),
+                            {number((telling.event.record.time - since + kMillisecond / 2) / kMillisecond)}});
+    telling.tell(StoryKind::committed, std::move(text), serversWith(telling.host ? telling.host->id() : 0),
+                 std::move(commands));
+}
+
+void Commands::tellLost(const Telling& telling, const std::vector<Key>& keys, bool isReplaced) {
+    std::vector<IndexedEntry> lost;
+    ServerSet holders;
+    bool wasOnMajority = false;
+    for (const Key& key : keys) {
+        constexpr std::size_t kMostDoomed = 64;
+        const auto node = open_.extract(key);
+        if (!node.mapped().holders.empty() && !node.mapped().isCounted && doomed_.size() < kMostDoomed)
+            doomed_.emplace(key, node.mapped());
+        // Where rules are left out, an entry can come back for as long as there is a copy.
+        if (node.mapped().isRetried || (isReplaced && !telling.isSound))
+            continue;
+        lost.push_back({key.first, node.mapped().entry});
+        holders = holders.united(node.mapped().holders);
+        wasOnMajority = node.mapped().wasOnMajority;
+    }
+    if (lost.empty())
+        return;
+    const std::vector<std::string> names{commandNames(lost, Place::atBeginning)};
+    Text text =
+        isReplaced
+            ? counted(lost.size(),
+                      QT_TRANSLATE_NOOP("text", "%1 is lost: a different entry is committed in its place."),
+                      QT_TRANSLATE_NOOP("text", "%1 are lost: different entries are committed in their places."), names)
+            : counted(lost.size(), QT_TRANSLATE_NOOP("text", "%1 is lost: no server holds it any more."),
+                      QT_TRANSLATE_NOOP("text", "%1 are lost: no server holds them any more."), names);
+    if (telling.isSound)
+        addSentences(text, counted(lost.size(),
+                                   wasOnMajority ? QT_TRANSLATE_NOOP(
+                                                       "text", "It was never committed, although a majority held it.")
+                                                 : QT_TRANSLATE_NOOP("text", "It was never committed."),
+                                   QT_TRANSLATE_NOOP("text", "They were never committed."), {}));
+    telling.tell(StoryKind::lost, std::move(text), serversWith(0, holders), std::move(lost));
+}
+
+static bool carriesEntry(const Message& message, Index index, Term term) {
+    const auto* request = std::get_if<AppendEntries>(&message.body);
+    return request && index > request->prevLogIndex && index - request->prevLogIndex <= request->entries.size() &&
+           request->entries[static_cast<std::size_t>(index - request->prevLogIndex - 1)].term == term;
+}
+
+static bool hasCopy(const Cluster& cluster, Index index, Term term) {
+    const auto isCarried = [=](const InFlight& each) { return carriesEntry(*each.message, index, term); };
+    const auto isOnHost = [&](const Host& host) {
+        const auto isHeld = [=](const HeldMessage& each) { return carriesEntry(each.message, index, term); };
+        const auto isWritten = [=](const DiskWrite& each) { return holdsEntry(each.content.log, index, term); };
+        return !hasWholeLog(host) || holdsEntry(host.server.state().persistent.log, index, term) ||
+               holdsEntry(host.durable().log, index, term) ||
+               std::any_of(host.inbox.begin(), host.inbox.end(), isCarried) ||
+               std::any_of(host.held.begin(), host.held.end(), isHeld) ||
+               std::any_of(host.writes.begin(), host.writes.end(), isWritten);
+    };
+    return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), isOnHost) ||
+           std::any_of(cluster.inFlight().begin(), cluster.inFlight().end(), isCarried);
+}
+
+void Commands::checkCopies(const Telling& telling) {
+    std::vector<Key> gone;
+    std::sort(orphans_.begin(), orphans_.end());
+    orphans_.erase(std::unique(orphans_.begin(), orphans_.end()), orphans_.end());
+    std::erase_if(orphans_, [&](const Key& key) {
+        const auto open = open_.find(key);
+        // Of a guest we know neither the disk nor all messages.
+        if (open == open_.end() || !open->second.holders.empty() || telling.cluster.hasGuests())
+            return true;
+        if (hasCopy(telling.cluster, key.first, key.second))
+            return false;
+        gone.push_back(key);
+        return true;
+    });
+    if (!gone.empty())
+        tellLost(telling, gone, false);
+}
+
+void Commands::flush(const Telling& telling) {
+    countedAt_ = telling.event.record.time;
+    if (counted_.empty())
+        return;
+    Text text = counted(counted_.size(), QT_TRANSLATE_NOOP("text", "One more command is committed."),
+                        QT_TRANSLATE_NOOP("text", "%1 more commands are committed."), {number(counted_.size())});
+    telling.tell(StoryKind::committed, std::move(text), {}, std::exchange(counted_, {})).isMinor = true;
+}
+
+} // namespace raft::story

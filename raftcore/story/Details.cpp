@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Details.h"
+
+#include "raftcore/simulation/actions/Actions.h"
+
+#include <algorithm>
+
+namespace raft::story {
+namespace {
+
+/// %1 is the server, and %2 the sender of the message.
+struct DetailText {
+    Reason reason;
+    const char* text;
+};
+
+/// What a server makes of a late message.
+constexpr auto kLateTexts = std::to_array<DetailText>({
+    {Reason::answerOfEarlierLife,
+     QT_TRANSLATE_NOOP("text", "%1 ignores it, because %2 has left and joined again since.")},
+    {Reason::replyLate, QT_TRANSLATE_NOOP("text", "%1 ignores it, because it is of an earlier term.")},
+    {Reason::appendRefusedOldTerm, QT_TRANSLATE_NOOP("text", "%1 refuses it, because it is of an earlier term.")},
+    {Reason::voteRefusedOldTerm, QT_TRANSLATE_NOOP("text", "%1 refuses it, because it is of an earlier term.")},
+    {Reason::voteRefusedGiven,
+     QT_TRANSLATE_NOOP("text", "%1 refuses, because it has already given its vote of this term.")},
+    {Reason::voteGrantedAgain, QT_TRANSLATE_NOOP("text", "%1 gives the same vote again.")},
+    {Reason::answerKnown, QT_TRANSLATE_NOOP("text", "%1 has counted that answer already.")},
+    {Reason::entriesKnown, QT_TRANSLATE_NOOP("text", "%1 has these entries already, and deletes nothing.")},
+});
+
+/// What is told the first time that it happens.
+constexpr auto kFirstTexts = std::to_array<DetailText>({
+    {Reason::appendRefusedOldTerm, kOldLeaderRefused},
+    {Reason::snapshotRefusedOldTerm, QT_TRANSLATE_NOOP("text", "%1 refuses the snapshot of %2, whose term is over.")},
+    {Reason::snapshotKnown,
+     QT_TRANSLATE_NOOP("text", "%1 gets a snapshot that brings nothing new, and keeps its log.")},
+    {Reason::suffixKept, QT_TRANSLATE_NOOP("text", "%1 installs the snapshot, and keeps the entries after it.")},
+    {Reason::electionLeftToOthers,
+     QT_TRANSLATE_NOOP("text", "%1 waits for a server with a higher priority to ask for votes.")},
+    {Reason::writeGathered,
+     QT_TRANSLATE_NOOP("text", "%1 collects what comes while its disk is busy, and writes it in one go.")},
+    {Reason::pipelineBroken,
+     QT_TRANSLATE_NOOP("text", "%1 hears that %2 has missed a message, and goes back to one at a time.")},
+});
+
+/// The same, but only after a message was steered by hand. They are routine otherwise.
+constexpr auto kSteeredTexts = std::to_array<DetailText>({
+    {Reason::appendRefusedMissing,
+     QT_TRANSLATE_NOOP("text", "%1 refuses entries from %2, because it lacks those before them.")},
+    {Reason::entriesKnown, QT_TRANSLATE_NOOP("text", "%1 gets entries that it already has, and changes nothing.")},
+});
+
+Text textOf(const char* sentence, const Telling& telling) {
+    return {sentence, {telling.name(), telling.sender() == 0 ? "" : telling.cluster.nameOf(telling.sender())}};
+}
+
+/// Why a timeout by hand has no effect; null if it has one.
+const char* idleTimeoutText(const Telling& telling) {
+    if (telling.reason(Reason::electionLeftToOthers))
+        return QT_TRANSLATE_NOOP("text", "%1 waits for a server with a higher priority to ask for votes.");
+    const Because* idle = telling.reason(Reason::timeoutWithoutEffect);
+    if (!idle)
+        return nullptr;
+    const auto obstacle = static_cast<ElectionObstacle>(idle->values[of::Why::cause]);
+    return obstacle == ElectionObstacle::leads ? QT_TRANSLATE_NOOP("text", "%1 leads already, so nothing happens.")
+           : obstacle == ElectionObstacle::notVoter
+               ? QT_TRANSLATE_NOOP("text", "%1 does not take itself for a voter, so it starts no election.")
+               : QT_TRANSLATE_NOOP("text", "%1 cannot start an election now.");
+}
+
+} // namespace
+
+void Details::observe(const Telling& telling) {
+    if (telling.event.action)
+        noteAction(telling);
+    const bool isAwaited = !awaited_.empty() && tellArrival(telling);
+    if (!isAwaited && telling.host && !telling.host->isGuest())
+        tellFirsts(telling);
+}
+
+void Details::noteAction(const Telling& telling) {
+    constexpr std::size_t kMostAwaited = 8;
+    const Event& event = telling.event;
+    if (event.message && telling.cluster.weather().isCalm() &&
+        event.action->is<action::Drop, action::Delay, action::Duplicate>()) {
+        isSteered_ = true;
+        if (event.action->is<action::Drop>())
+            awaited_.erase(event.message->id);
+        else if (awaited_.size() < kMostAwaited)
+            awaited_[event.message->id] =
+                event.action->is<action::Delay>()
+                    ? QT_TRANSLATE_NOOP("text", "The delayed message from %2 reaches %1.")
+                    : QT_TRANSLATE_NOOP("text", "The copy of the message from %2 reaches %1.");
+    }
+    StoryStep* step = telling.actionStep();
+    if (!step || !telling.host || telling.host->isGuest())
+        return;
+    if (const char* idle = idleTimeoutText(telling)) {
+        addSentences(step->text, textOf(idle, telling));
+        told_.push_back(Reason::electionLeftToOthers);
+        told_.erase(std::unique(told_.begin(), told_.end()), told_.end());
+    }
+    if (event.action->is<action::Restart>() && telling.state().persistent.log.baseIndex() > 0)
+        addSentences(
+            step->text,
+            textOf(QT_TRANSLATE_NOOP("text", "%1 takes its state and the list of voters from its snapshot."), telling));
+}
+
+bool Details::tellArrival(const Telling& telling) {
+    const Event& event = telling.event;
+    const bool hasEnded = event.message && (!event.action || event.action->is<action::Deliver>());
+    const auto awaited = hasEnded ? awaited_.find(event.message->id) : awaited_.end();
+    if (awaited == awaited_.end())
+        return false;
+    const char* arrival = awaited_.extract(awaited).mapped();
+    if (!telling.host || telling.sender() == 0)
+        return false;
+    Text text = textOf(arrival, telling);
+    const auto* late = std::find_if(kLateTexts.begin(), kLateTexts.end(),
+                                    [&telling](const DetailText& each) { return telling.reason(each.reason); });
+    const bool isHarmless = late != kLateTexts.end() && !telling.reason(Reason::ruleLeftOut) &&
+                            !telling.reason(Reason::entriesAppended) && !telling.reason(Reason::entriesDeleted);
+    if (isHarmless)
+        addSentences(text, textOf(late->text, telling));
+    telling.tell(StoryKind::detail, std::move(text), {telling.host->id(), telling.sender()}).isMinor = !isHarmless;
+    return true;
+}
+
+void Details::tellFirsts(const Telling& telling) {
+    const auto tellOnce = [&](Reason reason, const char* sentence) {
+        if (std::find(told_.begin(), told_.end(), reason) != told_.end() || telling.reason(Reason::ruleLeftOut))
+            return;
+        // While a server catches up, repeated messages are routine, and would sound as if it lacked nothing.
+        if ((reason == Reason::snapshotKnown || reason == Reason::entriesKnown) &&
+            telling.state().persistent.log.lastIndex() < telling.cluster.committed().lastIndex())
+            return;
+        told_.push_back(reason);
+        telling.tell(StoryKind::detail, textOf(sentence, telling), {telling.host->id()});
+    };
+    for (const Because& because : telling.event.reasons) {
+        for (const DetailText& each : kFirstTexts) {
+            if (each.reason == because.reason)
+                tellOnce(each.reason, each.text);
+        }
+        for (const DetailText& each : kSteeredTexts) {
+            if (isSteered_ && each.reason == because.reason && !telling.reason(Reason::entriesAppended))
+                tellOnce(each.reason, each.text);
+        }
+        if (because.reason == Reason::sentAhead && telling.host->diskState == DiskState::slow)
+            tellOnce(
+                because.reason,
+                QT_TRANSLATE_NOOP("text", "%1 sends entries to the others while its own disk is still writing them."));
+    }
+}
+
+} // namespace raft::story

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/story/Telling.h"
+
+#include <map>
+
+// The part of a story that is about rules whose whole effect is that nothing goes wrong. Each is told once, or where
+// somebody has set it up.
+
+namespace raft::story {
+
+class Details {
+public:
+    void observe(const Telling& telling);
+
+private:
+    void noteAction(const Telling& telling);
+    bool tellArrival(const Telling& telling);
+    void tellFirsts(const Telling& telling);
+
+    /// The messages that were delayed or duplicated by hand, by their numbers, with the sentence for their arrival.
+    std::map<std::uint64_t, const char*> awaited_;
+    /// True once a message was dropped, delayed or duplicated by hand.
+    bool isSteered_ = false;
+    std::vector<Reason> told_;
+};
+
+} // namespace raft::story

@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Elections.h"
+
+#include "raftcore/simulation/actions/ServerActions.h"
+
+#include <algorithm>
+
+namespace raft::story {
+
+Elections::Elections(const Cluster& start) : knowsAttempts_(start.eventCount() == 0 || isSettled(start)) {
+    for (const Host& host : start.hosts()) {
+        const ServerState& state = host.server.state();
+        seen(host.id()) = {host.stopped ? Role::follower : state.role, state.persistent.currentTerm,
+                           state.votesGranted};
+    }
+}
+
+Elections::Seen& Elections::seen(ServerId id) {
+    if (seen_.size() <= id)
+        seen_.resize(id + 1);
+    return seen_[id];
+}
+
+void Elections::forgetFailures() { hopeless_ = ignored_ = refused_ = {}; }
+
+static void tellStepDown(const Telling& telling, Term led) {
+    const Term term = telling.state().persistent.currentTerm;
+    if (telling.reason(Reason::quorumLost))
+        telling.tellOfHost(StoryKind::stepsDown,
+                           QT_TRANSLATE_NOOP("text", "%1 has not heard from a majority for too long, and steps down."));
+    else if (telling.reason(Reason::leaderRemoved))
+        telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 is no longer a voter, and steps down."));
+    else if (term > led && telling.host->knows(part::kCurrentTerm))
+        telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down."),
+                           {number(term)});
+    else if (telling.host->diskState == DiskState::full)
+        telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 steps down, because its disk is full."));
+    else
+        telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 steps down."));
+}
+
+void Elections::observe(const Telling& telling) {
+    if (!telling.host || !telling.host->knows(part::kRole))
+        return;
+    const ServerState& state = telling.state();
+    const Role role = telling.host->stopped ? Role::follower : state.role;
+    Seen& now = seen(state.id);
+    const bool isNew = role != now.role || state.persistent.currentTerm != now.term;
+    if (isNew) {
+        const Seen before = std::exchange(now, {role, state.persistent.currentTerm});
+        if (before.role == Role::leader && role != Role::leader && !telling.host->stopped)
+            tellStepDown(telling, before.term);
+        if (role == Role::leader)
+            win(telling, before);
+        else if (role != Role::follower)
+            campaign(telling, before);
+    } else if (role == Role::preCandidate && telling.reason(Reason::preVoteStarted)) {
+        campaign(telling, std::exchange(now, {role, now.term}));
+    }
+    if (role == Role::candidate || role == Role::preCandidate) {
+        seen(state.id).votes = state.votesGranted;
+        if (!isNew && telling.sender() != 0)
+            checkDefeat(telling);
+    }
+    if (telling.sender() != 0)
+        noteRefusal(telling);
+}
+
+static void tellNoMajority(const Telling& telling, MessageKind request) {
+    const ServerId id = telling.host->id();
+    Text text(request == MessageKind::preVote
+                  ? QT_TRANSLATE_NOOP("text", "%1 asks whether it could win, and keeps its term meanwhile.")
+                  : QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2, but cannot win."),
+              {telling.name(), number(telling.state().persistent.currentTerm)});
+    addSentences(text, shortfallOf(telling.cluster, id, request));
+    if (request == MessageKind::requestVote && telling.cluster.timing().electionTimers == TimerMode::automatic)
+        addSentences(text, QT_TRANSLATE_NOOP("text", "Each new attempt raises its term."));
+    telling.tell(StoryKind::noMajority, std::move(text), serversWith(id, reachOf(telling.cluster, id, request)));
+}
+
+static Text firstCandidateText(const Telling& telling, Role before) {
+    const std::vector<std::string> arguments{telling.name(), number(telling.state().persistent.currentTerm)};
+    if (!telling.host->knows(part::kCurrentTerm))
+        return {QT_TRANSLATE_NOOP("text", "%1 asks for votes."), arguments};
+    if (telling.state().role == Role::preCandidate)
+        return {QT_TRANSLATE_NOOP("text", "%1 asks the others whether it could win an election."), arguments};
+    if (telling.reason(Reason::electionTransferred))
+        return {QT_TRANSLATE_NOOP("text", "%1 is told to take over, and asks for votes in term %2."), arguments};
+    if (telling.host->isGuest() || telling.event.action || before != Role::follower)
+        return {QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2."), arguments};
+    return {QT_TRANSLATE_NOOP("text", "%1 hears from no leader, and asks for votes in term %2."), arguments};
+}
+
+/// Whether a server has committed a configuration without the event's server, which has not heard of it.
+static bool isRemoved(const Telling& telling) {
+    const auto hasRemoved = [&telling](const Host& host) {
+        const ServerState& other = host.server.state();
+        return other.configurationIndex > telling.state().configurationIndex &&
+               other.configurationIndex <= other.commitIndex &&
+               !other.configuration.members().contains(telling.host->id());
+    };
+    const auto knowsMore = [&telling](const Host& host) {
+        const ServerState& other = host.server.state();
+        return other.configurationIndex > telling.state().configurationIndex && other.configuration.outgoing.empty() &&
+               other.configuration.members().contains(telling.host->id());
+    };
+    const auto& hosts = telling.cluster.hosts();
+    return telling.isSound && isPredictable(telling.cluster) && std::any_of(hosts.begin(), hosts.end(), hasRemoved) &&
+           std::none_of(hosts.begin(), hosts.end(), knowsMore);
+}
+
+void Elections::campaign(const Telling& telling, const Seen& before) {
+    const ServerId id = telling.host->id();
+    const Term term = telling.state().persistent.currentTerm;
+    const bool isPreVote = telling.state().role == Role::preCandidate;
+    const MessageKind request = isPreVote ? MessageKind::preVote : MessageKind::requestVote;
+    const bool isByHand = telling.actionStep() && telling.event.action->is<action::Timeout>();
+    if (isRemoved(telling)) {
+        if (isByHand || !removed_.contains(id))
+            telling.tellOfHost(
+                StoryKind::election,
+                QT_TRANSLATE_NOOP("text", "%1 does not know that it was removed, and keeps asking for votes."));
+        removed_.insert(id);
+    } else if (isPredictable(telling.cluster) && !reachesMajority(telling.cluster, id, request)) {
+        if (isByHand || hopeless_.intersection(reachOf(telling.cluster, id, request)).empty())
+            tellNoMajority(telling, request);
+        hopeless_.insert(id);
+    } else if (isPreVote) {
+        if (isByHand || (attempts_ == 0 && !isPreVoteTold_ && !ignored_.contains(id)))
+            telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id});
+        isPreVoteTold_ = true;
+    } else if (attempts_ > 0 && term <= term_) {
+        if (isByHand || (term == term_ && candidates_.size() == 1 && attempts_ <= 2))
+            telling.tellOfHost(StoryKind::election, QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2, too."),
+                               {number(term)});
+        if (term == term_)
+            candidates_.insert(id);
+    } else {
+        if (attempts_ > 0 && !isByHand)
+            tryAgain(telling);
+        else if (isByHand || !ignored_.contains(id))
+            telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id});
+        ++attempts_;
+        term_ = term;
+        candidates_ = {};
+        candidates_.insert(id);
+        isDefeatTold_ = isSplit_ = false;
+    }
+}
+
+/// The first attempts are told, and then fewer and fewer.
+static bool isWorthTelling(std::size_t attempts) { return (attempts & (attempts - 1)) == 0; }
+
+void Elections::tryAgain(const Telling& telling) {
+    const std::string term = number(telling.state().persistent.currentTerm);
+    if (!isWorthTelling(attempts_) || ignored_.contains(telling.host->id()) || !telling.host->knows(part::kCurrentTerm))
+        return;
+    // A log need not have a line about the winner.
+    if (isSplit_ && attempts_ > 2)
+        return;
+    if ((isDefeatTold_ && attempts_ <= 2) || (telling.host->isGuest() && !telling.cluster.isLive())) {
+        telling.tellOfHost(StoryKind::election, QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2."), {term})
+            .isMinor = attempts_ > 1;
+        return;
+    }
+    Text text(attempts_ > 2 && knowsAttempts_
+                  ? QT_TRANSLATE_NOOP("text", "After %4 rounds, nobody has won, and %1 asks for votes in term %2.")
+                  : QT_TRANSLATE_NOOP("text", "Nobody has won term %3, and %1 asks for votes in term %2."),
+              {telling.name(), term, number(term_), number(attempts_)});
+    const auto isLate = [this](const InFlight& each) {
+        return each.message->term == term_ && each.message->kind() <= MessageKind::requestVoteReply;
+    };
+    if (std::any_of(telling.cluster.inFlight().begin(), telling.cluster.inFlight().end(), isLate))
+        addSentences(text, QT_TRANSLATE_NOOP("text", "The timer ran out before all answers had arrived."));
+    telling.tell(StoryKind::noWinner, std::move(text), serversWith(telling.host->id(), candidates_));
+}
+
+void Elections::noteRefusal(const Telling& telling) {
+    const ServerId asker = telling.sender();
+    if (telling.reason(Reason::voteRefusedLog) || telling.reason(Reason::preVoteRefusedLog))
+        seen(asker).ahead.insert(telling.host->id());
+    const bool isHeldOff = telling.reason(Reason::voteHeldOff) || telling.reason(Reason::preVoteRefusedLeader);
+    if (!isHeldOff || ignored_.contains(asker))
+        return;
+    ignored_.insert(asker);
+    const Text text(telling.state().role == Role::leader
+                        ? QT_TRANSLATE_NOOP("text", "%1 still leads, and gives %2 no vote.")
+                        : QT_TRANSLATE_NOOP("text", "%1 has recently heard from its leader, and gives %2 no vote."),
+                    {telling.name(), telling.cluster.nameOf(asker)});
+    telling.tell(StoryKind::noWinner, text, {asker, telling.host->id()});
+}
+
+/// The commands that `voter` holds and `candidate` lacks. Looks at the end of a long log only.
+static std::vector<IndexedEntry> lackedBy(const Log& candidate, const Log& voter) {
+    constexpr std::size_t kMost = 5;
+    std::vector<IndexedEntry> lacked;
+    for (Index index = voter.lastIndex(); voter.has(index) && index + 2 * kMost > voter.lastIndex(); --index) {
+        if (index <= candidate.baseIndex() || (candidate.has(index) && candidate.termAt(index) == voter.termAt(index)))
+            return lacked;
+        if (voter.at(index).command())
+            lacked.insert(lacked.begin(), {index, voter.at(index)});
+    }
+    return voter.baseIndex() == 0 && voter.lastIndex() <= 2 * kMost ? lacked : std::vector<IndexedEntry>();
+}
+
+static void tellRefusal(const Telling& telling, const ServerSet& ahead) {
+    Text text(QT_TRANSLATE_NOOP("text", "%1 gets no vote from %2, because its log is less up to date."),
+              {telling.name(), serverNames(ahead, telling.cluster)});
+    const std::vector<IndexedEntry> lacked =
+        lackedBy(telling.state().persistent.log, telling.cluster.server(*ahead.begin()).persistent.log);
+    if (!lacked.empty())
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 lacks %2."), {telling.name(), commandNames(lacked)}});
+    telling.tell(StoryKind::noWinner, std::move(text), serversWith(telling.host->id(), ahead), lacked);
+}
+
+/// Whether the answers that a candidate can still get are too few.
+static bool hasLost(const Cluster& cluster, const ServerState& candidate) {
+    const ServerSet open = reachOf(cluster, candidate.id, MessageKind::requestVote).without(candidate.votesDenied);
+    return !candidate.configuration.isMajority(open.united(candidate.votesGranted));
+}
+
+void Elections::checkDefeat(const Telling& telling) {
+    const ServerState& state = telling.state();
+    const Cluster& cluster = telling.cluster;
+    if (telling.host->isGuest() || state.votesDenied.empty() || hopeless_.contains(state.id) ||
+        !hasLost(cluster, state))
+        return;
+    if (const ServerSet ahead = seen(state.id).ahead.intersection(state.votesDenied); !ahead.empty()) {
+        if (!refused_.contains(state.id))
+            tellRefusal(telling, ahead);
+        refused_.insert(state.id);
+        isDefeatTold_ = isDefeatTold_ || (state.persistent.currentTerm == term_ && candidates_.size() == 1);
+        return;
+    }
+    if (isDefeatTold_ || state.role != Role::candidate || state.persistent.currentTerm != term_ ||
+        candidates_.size() < 2 || !isPredictable(cluster))
+        return;
+    std::string counts;
+    for (const ServerId id : candidates_) {
+        const ServerState& rival = cluster.server(id);
+        const auto isVoter = [&](const Host& host) {
+            const PersistentState& vote = host.server.state().persistent;
+            return vote.currentTerm == term_ && vote.votedFor == id;
+        };
+        const auto votes =
+            static_cast<std::uint64_t>(std::count_if(cluster.hosts().begin(), cluster.hosts().end(), isVoter));
+        if (rival.role != Role::candidate || rival.persistent.currentTerm != term_ || !hasLost(cluster, rival) ||
+            votes >= rival.configuration.votesNeeded())
+            return;
+        counts += (counts.empty() ? "" : ":") + number(votes);
+    }
+    isDefeatTold_ = isSplit_ = true;
+    if (!isWorthTelling(attempts_))
+        return;
+    Text text(QT_TRANSLATE_NOOP("text", "The votes of term %1 split %2 between %3, so nobody has a majority."),
+              {number(term_), counts, serverNames(candidates_, cluster)});
+    addSentences(text, {QT_TRANSLATE_NOOP("text", "A winner needs %1."), {number(state.configuration.votesNeeded())}});
+    if (attempts_ > 2 && knowsAttempts_)
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "That was round %1."), {number(attempts_)}});
+    telling.tell(StoryKind::noWinner, std::move(text), serversWith(0, candidates_));
+}
+
+Text victoryText(const Cluster& cluster, ServerId leader, const ServerSet& voters, std::size_t attempts) {
+    const std::vector<std::string> arguments{cluster.nameOf(leader),
+                                             number(cluster.server(leader).persistent.currentTerm),
+                                             serverNames(voters, cluster), number(attempts)};
+    if (!cluster.findHost(leader)->knows(part::kCurrentTerm))
+        return {QT_TRANSLATE_NOOP("text", "%1 becomes leader."), arguments};
+    if (voters.empty())
+        return {QT_TRANSLATE_NOOP("text", "%1 becomes leader in term %2."), arguments};
+    if (attempts > 1)
+        return counted(voters.size(), QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3, in round %4."),
+                       QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3, in round %4."), arguments);
+    return counted(voters.size(), QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3."),
+                   QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3."), arguments);
+}
+
+void Elections::win(const Telling& telling, const Seen& before) {
+    const ServerState& state = telling.state();
+    const Term term = state.persistent.currentTerm;
+    ServerSet voters = before.role == Role::candidate && before.term == term ? before.votes : ServerSet();
+    if (telling.sender() != 0 && telling.event.message->message->kind() == MessageKind::requestVoteReply)
+        voters.insert(telling.sender());
+    voters.erase(state.id);
+    if (telling.host->isGuest())
+        voters = {};
+    Text text = victoryText(telling.cluster, state.id, voters, term == term_ && knowsAttempts_ ? attempts_ : 1);
+    for (const Host& other : telling.cluster.hosts()) {
+        // A log can lack the line in which the old leader steps down.
+        const bool isKnown = !other.isGuest() || telling.cluster.isLive();
+        if (leads(other) && isKnown && other.server.state().persistent.currentTerm < term)
+            addSentences(text, {other.paused
+                                    ? QT_TRANSLATE_NOOP("text", "%1 is paused, and still takes itself for the leader.")
+                                    : QT_TRANSLATE_NOOP("text", "%1 has not heard of that, and still acts as leader."),
+                                {telling.cluster.nameOf(other.id())}});
+    }
+    telling.tell(StoryKind::leader, std::move(text), serversWith(state.id, voters));
+    attempts_ = 0;
+    knowsAttempts_ = true;
+    isPreVoteTold_ = false;
+    ignored_ = refused_ = {};
+}
+
+} // namespace raft::story

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/story/Telling.h"
+
+#include <map>
+
+// The part of a story that is about candidates and leaders.
+
+namespace raft::story {
+
+/// "S1 wins term 4 with the votes of S4 and S5." `voters` are the others who voted for it, as far as they are known.
+Text victoryText(const Cluster& cluster, ServerId leader, const ServerSet& voters, std::size_t attempts = 1);
+
+class Elections {
+public:
+    explicit Elections(const Cluster& start);
+
+    void observe(const Telling& telling);
+    /// Links or servers have changed, so who cannot win is news again.
+    void forgetFailures();
+
+private:
+    /// What a server was after its last event.
+    struct Seen {
+        Role role = Role::follower;
+        Term term = 0;
+        ServerSet votes{};
+        /// Who has refused its present request because of its log.
+        ServerSet ahead{};
+    };
+
+    void campaign(const Telling& telling, const Seen& before);
+    void tryAgain(const Telling& telling);
+    void noteRefusal(const Telling& telling);
+    void checkDefeat(const Telling& telling);
+    void win(const Telling& telling, const Seen& before);
+    [[nodiscard]] Seen& seen(ServerId id);
+
+    /// By the server's number.
+    std::vector<Seen> seen_;
+    /// The latest term in which somebody campaigned who could win, who did, and how many such terms there were since
+    /// the last leader.
+    Term term_ = 0;
+    ServerSet candidates_;
+    std::size_t attempts_ = 0;
+    /// False while it has not seen the first of these attempts.
+    bool knowsAttempts_;
+    /// Whether it has said why the latest attempt fails, and whether that was a split vote.
+    bool isDefeatTold_ = false;
+    bool isSplit_ = false;
+    bool isPreVoteTold_ = false;
+    /// The servers that were said to reach no majority, or to be ignored.
+    ServerSet hopeless_;
+    /// The removed servers whose attempts were told.
+    ServerSet removed_;
+    ServerSet ignored_;
+    ServerSet refused_;
+};
+
+} // namespace raft::story

@@ -1,0 +1,374 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Folding.h"
+
+#include "raftcore/story/Names.h"
+#include "raftcore/story/Standing.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <span>
+
+// Each pass replaces runs of neighbouring steps.
+
+namespace raft {
+namespace {
+
+using namespace story;
+using Kind = StoryKind;
+using Steps = std::vector<StoryStep>;
+using StepRun = std::span<const StoryStep>;
+
+Text firstSentenceOf(Text text) {
+    text.next.clear();
+    return text;
+}
+
+/// The last step of a run, about the servers and commands of them all, and without a text.
+StoryStep unionOf(StepRun run, Kind kind) {
+    StoryStep all{run.back().event, run.back().time, kind};
+    for (const StoryStep& step : run) {
+        for (const ServerId id : step.servers) {
+            if (std::find(all.servers.begin(), all.servers.end(), id) == all.servers.end())
+                all.servers.push_back(id);
+        }
+        all.commands.insert(all.commands.end(), step.commands.begin(), step.commands.end());
+    }
+    const auto key = [](const IndexedEntry& each) { return std::pair(each.index, each.entry.term); };
+    std::stable_sort(all.commands.begin(), all.commands.end(),
+                     [&key](const IndexedEntry& a, const IndexedEntry& b) { return key(a) < key(b); });
+    all.commands.erase(std::unique(all.commands.begin(), all.commands.end()), all.commands.end());
+    return all;
+}
+
+/// The sentences one after the other. What an earlier event meant for the standing may no longer hold, and is left out.
+StoryStep joined(StepRun run, Kind kind) {
+    StoryStep all = unionOf(run, kind);
+    for (const StoryStep& step : run)
+        addSentences(all.text, step.event == all.event ? step.text : firstSentenceOf(step.text));
+    return all;
+}
+
+/// Replaces each longest run of at least two steps in which `continues(run so far, next)` holds by `merge(run)`.
+template <class Continues, class Merge>
+Steps mergedRuns(const Steps& steps, const Continues& continues, const Merge& merge) {
+    Steps result;
+    for (std::size_t first = 0, count = 1; first < steps.size(); first += count) {
+        for (count = 1; first + count < steps.size() && continues(StepRun(&steps[first], count), steps[first + count]);)
+            ++count;
+        result.push_back(count == 1 ? steps[first] : merge(StepRun(&steps[first], count)));
+    }
+    return result;
+}
+
+int importanceOf(Kind kind) {
+    switch (kind) {
+    case Kind::standing:
+    case Kind::violation:
+        return 9;
+    case Kind::mistake:
+    case Kind::lost:
+        return 8;
+    case Kind::stuck:
+    case Kind::overwritten:
+    case Kind::noMajority:
+        return 7;
+    case Kind::leader:
+    case Kind::read:
+    case Kind::configuration:
+        return 6;
+    case Kind::action:
+    case Kind::start:
+        return 5;
+    case Kind::committed:
+    case Kind::caughtUp:
+        return 4;
+    case Kind::command:
+    case Kind::stepsDown:
+    case Kind::snapshot:
+    case Kind::noWinner:
+        return 3;
+    case Kind::election:
+    case Kind::repair:
+    case Kind::detail:
+        break;
+    }
+    return 1;
+}
+
+// ---- Elections.
+
+/// That is so where there are few of them, and nothing else happens.
+bool isAboutElections(const Steps& steps) {
+    constexpr std::ptrdiff_t kMostLeaders = 3;
+    const auto isOther = [](const StoryStep& each) {
+        return each.kind == Kind::command || each.kind == Kind::stuck || each.kind == Kind::committed ||
+               each.kind == Kind::configuration || each.kind == Kind::read;
+    };
+    const auto isLeader = [](const StoryStep& each) { return each.kind == Kind::leader; };
+    return std::none_of(steps.begin(), steps.end(), isOther) &&
+           std::count_if(steps.begin(), steps.end(), isLeader) <= kMostLeaders;
+}
+
+/// Leaves out the attempts that led to a leader. Those stay that somebody has caused, or that fail because of a log.
+Steps withoutAttempts(const Steps& steps) {
+    Steps result;
+    bool isWonLater = false;
+    for (std::size_t i = steps.size(); i-- > 0;) {
+        const StoryStep& step = steps[i];
+        const bool isAttempt = step.kind == Kind::election || (step.kind == Kind::noWinner && step.commands.empty());
+        const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == Kind::action;
+        if (!isAttempt || !isWonLater || isByHand)
+            result.push_back(step);
+        isWonLater = step.kind == Kind::leader || (isWonLater && step.kind != Kind::action);
+    }
+    std::reverse(result.begin(), result.end());
+    return result;
+}
+
+/// An election takes in the old leader's giving way, and the timeout by hand that began it.
+Steps withWholeElections(const Steps& steps, bool isSubject) {
+    Steps result;
+    for (const StoryStep& step : steps) {
+        result.push_back(step);
+        if (step.kind != Kind::leader)
+            continue;
+        std::size_t first = result.size() - 1;
+        first -= first > 0 && result[first - 1].kind == Kind::stepsDown ? 1 : 0;
+        if (!isSubject && first > 1 && result[first - 1].kind == Kind::election &&
+            result[first - 2].event == result[first - 1].event &&
+            result[first - 1].servers.front() == step.servers.front()) {
+            result.erase(result.begin() + static_cast<std::ptrdiff_t>(first - 1));
+            first -= 2;
+        }
+        StoryStep whole = joined(StepRun(result).subspan(first), Kind::leader);
+        whole.servers = step.servers;
+        result.resize(first);
+        result.push_back(std::move(whole));
+    }
+    return result;
+}
+
+// ---- Commands.
+
+bool isArrival(const StoryStep& step) {
+    return step.kind == Kind::command && step.commands.size() == 1 && step.commands.front().index > 0;
+}
+
+/// A commit about which there is nothing more to say.
+bool isPlainCommit(const StoryStep& step) {
+    return step.kind == Kind::committed && step.text.next.empty() && step.text.source != kCommittedAgain;
+}
+
+StoryStep commandsAsOne(StepRun run, const Cluster& names) {
+    StoryStep all = unionOf(run, Kind::committed);
+    std::size_t sent = 0;
+    std::size_t committed = 0;
+    for (const StoryStep& step : run)
+        (isArrival(step) ? sent : committed) += step.commands.size();
+    const std::vector<std::string> arguments{all.servers.empty() ? "" : names.nameOf(all.servers.front()),
+                                             commandNames(all.commands)};
+    const bool isNamed = all.commands.front().entry.command()->isNamed();
+    if (committed == 0) {
+        all.kind = Kind::command;
+        all.text = {isNamed ? kSent : QT_TRANSLATE_NOOP("text", "%1 gets commands, and stores them as %2."), arguments};
+    } else if (sent == committed && isNamed && all.servers.size() == 1) {
+        all.text = counted(sent, QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and it is committed."),
+                           QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and they are committed."), arguments);
+    } else {
+        all.text =
+            counted(committed, QT_TRANSLATE_NOOP("text", "%1 is committed."),
+                    QT_TRANSLATE_NOOP("text", "%1 are committed."), {commandNames(all.commands, Place::atBeginning)});
+    }
+    return all;
+}
+
+/// Merges commands with their commits, as far as none of them is left open.
+Steps withWholeCommands(const Steps& steps, const Cluster& names) {
+    Steps result;
+    for (std::size_t first = 0; first < steps.size();) {
+        std::set<Index> open;
+        std::size_t closed = first;
+        std::size_t arrivals = first;
+        for (std::size_t i = first; i < steps.size() && (isArrival(steps[i]) || isPlainCommit(steps[i])); ++i) {
+            for (const IndexedEntry& each : steps[i].commands)
+                static_cast<void>(isArrival(steps[i]) ? open.insert(each.index).second : open.erase(each.index) > 0);
+            closed = open.empty() ? i + 1 : closed;
+            arrivals += arrivals == i && isArrival(steps[i]) && steps[i].servers == steps[first].servers ? 1 : 0;
+        }
+        const std::size_t count = std::max<std::size_t>(1, (closed > first ? closed : arrivals) - first);
+        result.push_back(count == 1 ? steps[first] : commandsAsOne(StepRun(&steps[first], count), names));
+        first += count;
+    }
+    return result;
+}
+
+Steps withStuckCommandsAsOne(const Steps& steps) {
+    const auto isStuckOnArrival = [](const StoryStep& step) {
+        return step.kind == Kind::stuck && step.text.source == kSent;
+    };
+    const auto continues = [&](StepRun run, const StoryStep& next) {
+        return isStuckOnArrival(run.back()) && isStuckOnArrival(next) && next.servers == run.back().servers;
+    };
+    return mergedRuns(steps, continues, [](StepRun run) {
+        StoryStep all = unionOf(run, Kind::stuck);
+        all.text = run.back().text;
+        all.text.arguments[1] = commandNames(all.commands);
+        return all;
+    });
+}
+
+// ---- Repairs.
+
+StoryStep repairsAsOne(StepRun run, const Cluster& names) {
+    ServerSet repaired;
+    Steps parts;
+    Steps lost;
+    for (const StoryStep& step : run) {
+        if (step.kind == Kind::caughtUp)
+            repaired.insert(step.servers.front());
+        else if (step.kind != Kind::detail)
+            (step.kind == Kind::lost ? lost : parts).push_back(step);
+    }
+    StoryStep all = unionOf(run, !lost.empty() ? Kind::lost : repaired.empty() ? run.back().kind : Kind::caughtUp);
+    for (const StoryStep& step : parts)
+        addSentences(all.text, step.text);
+    for (const StoryStep& step : run) {
+        if (step.kind == Kind::caughtUp && repaired.size() == 1)
+            addSentences(all.text, step.text);
+    }
+    if (repaired.size() > 1)
+        addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
+    if (lost.size() == 1)
+        addSentences(all.text, lost.front().text);
+    else if (!lost.empty())
+        addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 are lost."),
+                                {commandNames(unionOf(lost, Kind::lost).commands, Place::atBeginning)}});
+    return all.text.empty() ? run.back() : all;
+}
+
+Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
+    constexpr Time kSoon = 200'000;
+    const auto isRepair = [](const StoryStep& step) {
+        return step.kind == Kind::caughtUp || step.kind == Kind::stepsDown || step.kind == Kind::lost;
+    };
+    const auto continues = [&](StepRun run, const StoryStep& next) {
+        // The refusal of an old leader's message is only how it hears of the new term.
+        const bool isPart = isRepair(run.back()) || (run.back().kind == Kind::detail && next.kind == Kind::stepsDown);
+        return isPart && (isRepair(next) || (next.kind == Kind::detail && next.text.source == kOldLeaderRefused)) &&
+               next.time - run.back().time < kSoon && !(run.size() == 1 && run.front().kind == Kind::lost);
+    };
+    return mergedRuns(steps, continues, [&names](StepRun run) { return repairsAsOne(run, names); });
+}
+
+// ---- Moments.
+
+/// Actions of one moment are one step.
+Steps withActionsAsOne(const Steps& steps) {
+    constexpr std::size_t kMostJoined = 4;
+    const auto continues = [](StepRun run, const StoryStep& next) {
+        return run.back().kind == Kind::action && next.kind == Kind::action && next.time == run.back().time &&
+               run.size() < kMostJoined && next.event != run.back().event;
+    };
+    return mergedRuns(steps, continues, [](StepRun run) { return joined(run, Kind::action); });
+}
+
+Steps withOneStepPerEvent(const Steps& steps) {
+    const auto continues = [](StepRun run, const StoryStep& next) { return next.event == run.back().event; };
+    return mergedRuns(steps, continues, [](StepRun run) {
+        const auto isLess = [](const StoryStep& a, const StoryStep& b) {
+            return importanceOf(a.kind) < importanceOf(b.kind);
+        };
+        return joined(run, std::max_element(run.begin(), run.end(), isLess)->kind);
+    });
+}
+
+/// For each step, the earlier ones without which it cannot be understood: the latest action, the one before that about
+/// the same servers, and the arrival of each of its commands.
+std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
+    std::vector<std::set<std::size_t>> causes(steps.size());
+    std::optional<std::size_t> lastAction;
+    std::map<ServerId, std::size_t> lastActionOn;
+    std::map<std::pair<Index, Term>, std::size_t> arrivals;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const StoryStep& step = steps[i];
+        for (const IndexedEntry& each : step.commands) {
+            if (const std::size_t first = arrivals.try_emplace({each.index, each.entry.term}, i).first->second;
+                first != i && each.index > 0)
+                causes[i].insert(first);
+        }
+        // An action about no server in particular, such as healing, undoes the one before it.
+        if (lastAction && step.kind != Kind::standing && (step.kind != Kind::action || step.servers.empty()))
+            causes[i].insert(*lastAction);
+        if (step.kind != Kind::action)
+            continue;
+        for (const ServerId id : step.servers) {
+            if (const auto before = lastActionOn.find(id); before != lastActionOn.end())
+                causes[i].insert(before->second);
+            lastActionOn[id] = i;
+        }
+        lastAction = i;
+    }
+    return causes;
+}
+
+} // namespace
+
+std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) {
+    const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
+    if (!std::all_of(steps.begin(), steps.end(), isMinor))
+        std::erase_if(steps, isMinor);
+    const bool isSubject = isAboutElections(steps);
+    if (!isSubject)
+        steps = withoutAttempts(steps);
+    steps = withWholeElections(steps, isSubject);
+    steps = withStuckCommandsAsOne(withWholeCommands(steps, end));
+    return withOneStepPerEvent(withActionsAsOne(withRepairsAsOne(steps, end)));
+}
+
+void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
+    const auto isViolation = [](const StoryStep& each) { return each.kind == Kind::violation; };
+    Text standing = standingOf(end);
+    if (standing.empty() || end.eventCount() == 0 || std::any_of(steps.begin(), steps.end(), isViolation) ||
+        (!steps.empty() && steps.back().event + 1 >= end.eventCount()))
+        return;
+    steps.push_back({end.eventCount() - 1, end.now(), Kind::standing, std::move(standing)});
+}
+
+std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps) {
+    const std::vector<std::set<std::size_t>> causes = causesOf(steps);
+    std::vector<std::size_t> effects(steps.size());
+    for (const std::set<std::size_t>& each : causes) {
+        for (const std::size_t cause : each)
+            ++effects[cause];
+    }
+    // Of equally important steps, the later ones go first: they repeat what the first has shown.
+    std::set<std::pair<int, std::size_t>> free;
+    const auto release = [&](std::size_t step) { free.emplace(importanceOf(steps[step].kind), steps.size() - step); };
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        if (effects[i] == 0)
+            release(i);
+    }
+    std::vector<std::size_t> order;
+    while (!free.empty()) {
+        order.push_back(steps.size() - free.extract(free.begin()).value().second);
+        for (const std::size_t cause : causes[order.back()]) {
+            if (--effects[cause] == 0)
+                release(cause);
+        }
+    }
+    return order;
+}
+
+void shorten(std::vector<StoryStep>& steps, std::size_t most) {
+    std::vector<std::size_t> order = orderOfLeavingOut(steps);
+    order.erase(order.begin(), order.end() - static_cast<std::ptrdiff_t>(std::min(most, order.size())));
+    std::sort(order.begin(), order.end());
+    Steps kept;
+    kept.reserve(order.size());
+    for (const std::size_t position : order)
+        kept.push_back(std::move(steps[position]));
+    steps = std::move(kept);
+}
+
+} // namespace raft

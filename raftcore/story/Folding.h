@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/simulation/Cluster.h"
+#include "raftcore/story/StoryStep.h"
+
+// Shortens a story whose end is known.
+
+namespace raft {
+
+/// The story in few steps, at most one for each event. Elections become their outcome unless they are the subject, a
+/// command and its commit become one step, and neighbours of one kind merge. A merged step has the moment of its last
+/// part. `end` gives the servers their names.
+std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end);
+
+/// Adds how things stand at the end, unless the last step has said all that matters.
+void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end);
+
+/// The positions of the steps in the order in which they are left out where there is no room: the least important
+/// first, but never the cause of a step that is still there.
+std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps);
+
+/// Leaves out steps in that order, until at most this many are left.
+void shorten(std::vector<StoryStep>& steps, std::size_t most);
+
+/// How many steps an export shows at most by itself. Nobody wants to see each of a run's random faults.
+inline std::size_t mostProposedSteps(const Cluster& end) { return end.weather().isCalm() ? 100 : 16; }
+
+} // namespace raft

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Followers.h"
+
+#include "raftcore/explain/Reach.h"
+#include "raftcore/simulation/actions/NetworkActions.h"
+
+namespace raft::story {
+
+static std::vector<IndexedEntry> commandsFrom(const Log& log, Index first) {
+    std::vector<IndexedEntry> commands;
+    for (Index index = first; log.has(index); ++index) {
+        if (const Command* command = log.at(index).command(); command && command->kind != CommandKind::openSession)
+            commands.push_back({index, log.at(index)});
+    }
+    return commands;
+}
+
+std::vector<IndexedEntry> missedBy(const Cluster& cluster, const Host& host) {
+    constexpr Index kMostLookedAt = 1'000;
+    const Log& own = host.server.state().persistent.log;
+    const Log& committed = cluster.committed();
+    Index shared = std::min(own.lastIndex(), committed.lastIndex());
+    while (own.has(shared) && committed.has(shared) && own.termAt(shared) != committed.termAt(shared))
+        --shared;
+    return host.isGuest() || committed.lastIndex() - shared > kMostLookedAt ? std::vector<IndexedEntry>()
+                                                                            : commandsFrom(committed, shared + 1);
+}
+
+Followers::Followers(const Cluster& start) {
+    if (const ServerId leader = knownLeader(start); leader != 0)
+        compareWith(start, leader, false);
+}
+
+Followers::Repair& Followers::repairOf(ServerId id) {
+    if (repairs_.size() <= id)
+        repairs_.resize(id + 1);
+    return repairs_[id];
+}
+
+void Followers::markBehind(const Host& host) {
+    if (Repair& repair = repairOf(host.id()); !repair.isBehind && !host.isGuest())
+        repair = {true, host.server.state().persistent.log.lastIndex() + 1};
+}
+
+static bool endAlike(const Log& one, const Log& other) {
+    return one.lastIndex() == other.lastIndex() && one.lastTerm() == other.lastTerm();
+}
+
+void Followers::compareWith(const Cluster& cluster, ServerId leader, bool onlyUnreached) {
+    const Log& log = cluster.server(leader).persistent.log;
+    // Nobody can have the entry with which a leader begins its term.
+    const bool isNew = !onlyUnreached && log.has(log.lastIndex()) && !log.at(log.lastIndex()).command() &&
+                       log.lastTerm() == cluster.server(leader).persistent.currentTerm;
+    for (const Host& host : cluster.hosts()) {
+        const Log& own = host.server.state().persistent.log;
+        const bool lacksOnlyThat =
+            isNew && own.lastIndex() + 1 == log.lastIndex() && own.lastTerm() == log.termAt(own.lastIndex());
+        if (host.id() == leader || repairOf(host.id()).isBehind || endAlike(own, log) || lacksOnlyThat)
+            continue;
+        if (!onlyUnreached || !host.isActive() ||
+            !explaining::passes(cluster, MessageKind::appendEntries, leader, host.id()))
+            markBehind(host);
+    }
+}
+
+void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>& deleted) {
+    const Event& event = telling.event;
+    // Whoever drops entries wants to see them sent again.
+    if (event.action && event.message && event.action->is<action::Drop>()) {
+        const auto* request = std::get_if<AppendEntries>(&event.message->message->body);
+        if (request && !request->entries.empty())
+            markBehind(*telling.cluster.findHost(event.message->message->to));
+    }
+    if (!telling.host || telling.host->isGuest())
+        return;
+    if (const Because* taken = telling.reason(Reason::snapshotTaken);
+        taken && (telling.actionStep() || snapshots_++ == 0)) {
+        telling.dropActionStep();
+        telling.tellOfHost(
+            StoryKind::snapshot,
+            QT_TRANSLATE_NOOP("text", "%1 takes a snapshot of its state, which stands for its log up to entry %2."),
+            {number(taken->values[0])});
+    }
+    if (leads(*telling.host))
+        return observeLeader(telling);
+    const Index firstDeleted = telling.cluster.justDeleted().first;
+    if (firstDeleted > 0 || telling.reason(Reason::appendRefusedTerm))
+        markBehind(*telling.host);
+    Repair& repair = repairOf(telling.host->id());
+    if (!repair.isBehind)
+        return;
+    repair.from = firstDeleted > 0 ? std::min(repair.from, firstDeleted) : repair.from;
+    repair.gaveUp.insert(repair.gaveUp.end(), deleted.begin(), deleted.end());
+    const Because* installed = telling.reason(Reason::snapshotInstalled);
+    const bool isSecond = installed && std::exchange(repair.hasSnapshot, true);
+    if (telling.sender() != 0)
+        checkCaughtUp(telling);
+    // Under a load, a slow follower can need one snapshot after the other.
+    if (constexpr std::size_t kMostTold = 2; installed && repair.isBehind && ++repair.installed <= kMostTold)
+        telling.tellOfHost(
+            StoryKind::snapshot,
+            isSecond ? QT_TRANSLATE_NOOP("text", "%1 installs a newer snapshot, up to entry %2.")
+                     : QT_TRANSLATE_NOOP(
+                           "text", "%1 installs the snapshot up to entry %2, and still lacks what came after it."),
+            {number(installed->values[0])});
+}
+
+void Followers::observeLeader(const Telling& telling) {
+    const ServerState& state = telling.state();
+    const std::uint16_t marks = telling.event.record.marks;
+    repairOf(state.id).isBehind = false;
+    if ((marks & (mark::kLeader | mark::kCommit)) != 0)
+        compareWith(telling.cluster, state.id, (marks & mark::kLeader) == 0);
+    for (const Because& because : telling.event.reasons) {
+        const bool isBack = because.reason == Reason::nextSteppedBack || because.reason == Reason::nextSkippedBack;
+        if (!isBack && because.reason != Reason::chunkSent)
+            continue;
+        const auto peer = static_cast<ServerId>(because.values[0]);
+        const Host* follower = telling.cluster.findHost(peer);
+        const bool lacksNothing = follower && endAlike(follower->server.state().persistent.log, state.persistent.log);
+        if (!follower || (isBack && lacksNothing))
+            continue;
+        if (!lacksNothing)
+            markBehind(*follower);
+        const bool skips = because.reason == Reason::nextSkippedBack &&
+                           follower->server.state().persistent.log.lastIndex() > because.values[of::PeerIndex::after];
+        Repair& repair = repairOf(peer);
+        const std::vector<std::string> names{telling.name(), telling.cluster.nameOf(peer)};
+        if (!isBack && follower->isActive() && !std::exchange(repair.getsSnapshot, true))
+            telling.tell(
+                StoryKind::snapshot,
+                {QT_TRANSLATE_NOOP("text",
+                                   "%1 no longer has the entries that it wants to send to %2, and sends its snapshot."),
+                 names},
+                {state.id, peer});
+        else if (isBack && (++repair.stepsBack == 2 || skips) &&
+                 std::exchange(repairTerm_, state.persistent.currentTerm) != state.persistent.currentTerm)
+            telling.tell(
+                StoryKind::repair,
+                {because.reason == Reason::nextSkippedBack
+                     ? QT_TRANSLATE_NOOP(
+                           "text", "%1 looks for the last entry that it shares with %2, and goes back by whole terms.")
+                     : QT_TRANSLATE_NOOP(
+                           "text", "%1 looks for the last entry that it shares with %2, and goes back entry by entry."),
+                 names},
+                {state.id, peer});
+    }
+}
+
+void Followers::checkCaughtUp(const Telling& telling) {
+    const Log& log = telling.state().persistent.log;
+    const ServerId leader = telling.sender();
+    if (leader != telling.cluster.leader() || !endAlike(log, telling.cluster.server(leader).persistent.log))
+        return;
+    const Repair repair = std::exchange(repairOf(telling.host->id()), {});
+    const std::vector<IndexedEntry> got =
+        repair.hasSnapshot ? std::vector<IndexedEntry>() : commandsFrom(log, repair.from);
+    if (got.empty() && repair.gaveUp.empty() && !repair.hasSnapshot)
+        return;
+    Text text(telling.reason(Reason::snapshotInstalled)
+                  ? QT_TRANSLATE_NOOP("text", "%1 installs the snapshot, and has caught up.")
+              : repair.hasSnapshot
+                  ? QT_TRANSLATE_NOOP("text", "%1 has caught up, from a snapshot and the entries after it.")
+              : got.empty() ? QT_TRANSLATE_NOOP("text", "%1 has caught up.")
+                            : QT_TRANSLATE_NOOP("text", "%1 has caught up: it got %2."),
+              {telling.name(), commandNames(got)});
+    if (!repair.gaveUp.empty())
+        addSentences(text,
+                     {QT_TRANSLATE_NOOP("text", "%1 gave up %2."), {telling.name(), commandNames(repair.gaveUp)}});
+    telling.tell(StoryKind::caughtUp, std::move(text), {telling.host->id()}, got);
+}
+
+} // namespace raft::story

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/story/Telling.h"
+
+// The part of a story that is about servers whose logs are behind or wrong, and how they catch up.
+
+namespace raft::story {
+
+class Followers {
+public:
+    explicit Followers(const Cluster& start);
+
+    /// `deleted` are the commands that the event's server has just deleted.
+    void observe(const Telling& telling, const std::vector<IndexedEntry>& deleted);
+
+private:
+    struct Repair {
+        bool isBehind = false;
+        /// The first index that it lacked.
+        Index from = 0;
+        std::vector<IndexedEntry> gaveUp{};
+        std::size_t stepsBack = 0;
+        bool getsSnapshot = false;
+        bool hasSnapshot = false;
+        std::size_t installed = 0;
+    };
+
+    [[nodiscard]] Repair& repairOf(ServerId id);
+    void markBehind(const Host& host);
+    void compareWith(const Cluster& cluster, ServerId leader, bool onlyUnreached);
+    void observeLeader(const Telling& telling);
+    void checkCaughtUp(const Telling& telling);
+
+    /// By the server's number.
+    std::vector<Repair> repairs_;
+    /// The last term in which the search for a shared entry was told.
+    Term repairTerm_ = 0;
+    std::size_t snapshots_ = 0;
+};
+
+/// The committed commands that a server lacks. Empty if they are too many to look at, or compacted.
+std::vector<IndexedEntry> missedBy(const Cluster& cluster, const Host& host);
+
+} // namespace raft::story

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Members.h"
+
+namespace raft::story {
+
+Members::Members(const Cluster& start) : searched_(start.committed().lastIndex()) {
+    Index latest = 0;
+    for (const Host& host : start.hosts()) {
+        const ServerState& state = host.server.state();
+        if (committed_.voters.empty() || (state.configurationIndex > latest && state.configurationIndex <= searched_))
+            std::tie(committed_, latest) = std::tie(state.configuration, state.configurationIndex);
+    }
+}
+
+static Text changeRefusalText(const Telling& telling, ChangeRefusal cause) {
+    const char* sentence = QT_TRANSLATE_NOOP("text", "%1 refuses the change.");
+    if (cause == ChangeRefusal::pending)
+        sentence = QT_TRANSLATE_NOOP("text", "%1 refuses the change, because an earlier one is not finished.");
+    else if (cause == ChangeRefusal::tooEarly)
+        sentence = QT_TRANSLATE_NOOP(
+            "text", "%1 refuses the change, because it has not yet committed an entry of its own term.");
+    else if (cause == ChangeRefusal::tooMany)
+        sentence = QT_TRANSLATE_NOOP("text", "%1 refuses the change, because only one voter may change at a time.");
+    return {sentence, {telling.name()}};
+}
+
+void Members::observe(const Telling& telling) {
+    if (telling.cluster.committed().lastIndex() > searched_)
+        followCommits(telling);
+    if (!telling.host || telling.host->isGuest())
+        return;
+    const Log& log = telling.state().persistent.log;
+    for (const Because& because : telling.event.reasons) {
+        const bool isAppended =
+            because.reason == Reason::configurationAppended || because.reason == Reason::configurationProposed;
+        if (isAppended && log.has(because.values[0]) && log.at(because.values[0]).configuration())
+            tellAppended(telling, *log.at(because.values[0]).configuration());
+        else if (because.reason == Reason::changeRefused)
+            telling.tell(StoryKind::configuration,
+                         changeRefusalText(telling, static_cast<ChangeRefusal>(because.values[0])),
+                         {telling.host->id()});
+        else if (because.reason == Reason::catchUpGivenUp)
+            telling.tellOfHost(
+                StoryKind::configuration,
+                QT_TRANSLATE_NOOP("text", "%1 gives up the change, because the new servers do not catch up."));
+        else if (because.reason == Reason::transferGivenUp)
+            telling.tellOfHost(StoryKind::noWinner,
+                               QT_TRANSLATE_NOOP("text", "%1 gives up the transfer, and goes on leading."));
+        else if (because.reason == Reason::configurationRolledBack && !std::exchange(isRollbackTold_, true))
+            telling.tellOfHost(
+                StoryKind::configuration,
+                QT_TRANSLATE_NOOP("text", "%1 deletes a change of members, and goes back to the voters %2."),
+                {serverNames(telling.state().configuration.voters, telling.cluster)});
+    }
+}
+
+void Members::tellAppended(const Telling& telling, const Configuration& next) {
+    const Cluster& cluster = telling.cluster;
+    const std::string voters = serverNames(next.voters, cluster);
+    const ServerSet learners = next.learners.without(committed_.learners);
+    const bool isInForce = telling.state().configuration == next;
+    isRollbackTold_ = false;
+    Text text;
+    if (!next.outgoing.empty()) {
+        text = {
+            QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration, with the old voters %2 and the new voters %3."),
+            {telling.name(), serverNames(next.outgoing, cluster), voters}};
+        if (isInForce && isPredictable(cluster))
+            addSentences(text, QT_TRANSLATE_NOOP(
+                                   "text", "A majority of the old voters and a majority of the new must agree now."));
+    } else if (!committed_.outgoing.empty()) {
+        text = {QT_TRANSLATE_NOOP("text", "%1 ends the joint configuration: only %2 are to vote."),
+                {telling.name(), voters}};
+    } else if (next.voters != committed_.voters) {
+        text = {QT_TRANSLATE_NOOP("text", "%1 begins to change the voters to %2."), {telling.name(), voters}};
+    } else if (!learners.empty()) {
+        text = counted(learners.size(),
+                       QT_TRANSLATE_NOOP("text", "%1 joins as a learner, which gets the log but has no vote."),
+                       QT_TRANSLATE_NOOP("text", "%1 join as learners, which get the log but have no vote."),
+                       {serverNames(learners, cluster)});
+    } else {
+        return;
+    }
+    if (!isInForce)
+        addSentences(text, QT_TRANSLATE_NOOP("text", "The change takes effect only when it is applied."));
+    else if (isPredictable(cluster) && !mayCommitNewEntries(cluster, telling.host->id()))
+        addSentences(text, shortfallOf(cluster, telling.host->id(), MessageKind::appendEntries));
+    telling.tell(StoryKind::configuration, std::move(text), serversWith(telling.host->id(), next.members()));
+}
+
+void Members::followCommits(const Telling& telling) {
+    const Log& log = telling.cluster.committed();
+    for (Index index = std::max(searched_, log.baseIndex()) + 1; index <= log.lastIndex(); ++index) {
+        const Configuration* next = log.at(index).configuration();
+        if (!next)
+            continue;
+        const Configuration before = std::exchange(committed_, *next);
+        if (next->outgoing.empty() && (next->voters != before.voters || !before.outgoing.empty()))
+            telling.tell(StoryKind::configuration,
+                         counted(next->voters.size(),
+                                 QT_TRANSLATE_NOOP("text", "The change is committed: %1 is the only voter."),
+                                 QT_TRANSLATE_NOOP("text", "The change is committed: %1 are the voters."),
+                                 {serverNames(next->voters, telling.cluster)}),
+                         serversWith(0, next->voters));
+    }
+    searched_ = log.lastIndex();
+}
+
+} // namespace raft::story

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/story/Telling.h"
+
+// The part of a story that is about changes of the configuration.
+
+namespace raft::story {
+
+class Members {
+public:
+    explicit Members(const Cluster& start);
+
+    void observe(const Telling& telling);
+
+private:
+    void tellAppended(const Telling& telling, const Configuration& next);
+    void followCommits(const Telling& telling);
+
+    /// The last configuration that is committed, and how far the committed log was searched for it.
+    Configuration committed_;
+    Index searched_ = 0;
+    bool isRollbackTold_ = false;
+};
+
+} // namespace raft::story

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Names.h"
+
+namespace raft::story {
+
+static std::string enumerated(const std::vector<std::string>& names) {
+    std::string text;
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        if (i > 0)
+            //: Between the last two names of a list
+            text +=
+                asWords(i + 1 == names.size() ? QT_TRANSLATE_NOOP("text", " and ") : QT_TRANSLATE_NOOP("text", ", "));
+        text += names[i];
+    }
+    return text;
+}
+
+std::string serverNames(const ServerSet& servers, const Cluster& cluster) {
+    constexpr std::size_t kMostNamed = 8;
+    if (servers.size() > kMostNamed)
+        //: After a number above 8
+        return number(servers.size()) + asWords(QT_TRANSLATE_NOOP("text", " servers"));
+    std::vector<std::string> names;
+    for (const ServerId id : servers)
+        names.push_back(cluster.nameOf(id));
+    return enumerated(names);
+}
+
+static std::string commandName(const IndexedEntry& placed, Place place) {
+    constexpr std::size_t kLongest = 24;
+    const Command* command = placed.entry.command();
+    if (!command || !command->isNamed())
+        //: Before the index of an entry
+        return asWords(place == Place::within ? QT_TRANSLATE_NOOP("text", "entry ")
+                                              : QT_TRANSLATE_NOOP("text", "Entry ")) +
+               number(placed.index);
+    if (command->kind == CommandKind::set)
+        return shortened(printable(command->key), kLongest) + "=" + shortened(printable(command->value), kLongest);
+    return asWords(QT_TRANSLATE_NOOP("text", "“")) + shortened(printable(command->text()), 2 * kLongest) +
+           asWords(QT_TRANSLATE_NOOP("text", "”"));
+}
+
+std::string commandNames(const std::vector<IndexedEntry>& commands, Place place) {
+    constexpr std::size_t kMostNamed = 4;
+    if (commands.size() > kMostNamed) {
+        const Command* first = commands.front().entry.command();
+        //: After a number above 4
+        const char* noun = QT_TRANSLATE_NOOP("text", " commands");
+        //: After a number above 4
+        return number(commands.size()) +
+               asWords(first && first->isNamed() ? noun : QT_TRANSLATE_NOOP("text", " entries"));
+    }
+    std::vector<std::string> names;
+    names.reserve(commands.size());
+    for (const IndexedEntry& each : commands)
+        names.push_back(commandName(each, names.empty() ? place : Place::within));
+    return enumerated(names);
+}
+
+std::vector<ServerId> serversWith(ServerId first, const ServerSet& others) {
+    std::vector<ServerId> all(first == 0 ? 0 : 1, first);
+    for (const ServerId id : others) {
+        if (id != first)
+            all.push_back(id);
+    }
+    return all;
+}
+
+} // namespace raft::story

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/simulation/Cluster.h"
+#include "raftcore/story/StoryStep.h"
+
+// How a story names servers and commands. The results are arguments for a `Text`.
+
+namespace raft::story {
+
+/// Sentences that folding has to recognise.
+inline constexpr const char* kSent = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1.");
+inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
+inline constexpr const char* kOldLeaderRefused =
+    QT_TRANSLATE_NOOP("text", "%1 refuses a message of %2, whose term is over.");
+
+/// "S1, S4 and S5". Of very many, it gives only the number.
+std::string serverNames(const ServerSet& servers, const Cluster& cluster);
+
+enum class Place : std::uint8_t { within, atBeginning };
+/// "x=1, x=2 and “del y”", or "7 commands". An entry whose command is not known is "entry 3".
+std::string commandNames(const std::vector<IndexedEntry>& commands, Place place = Place::within);
+
+/// `one` for a single thing, `several` otherwise.
+inline Text counted(std::size_t count, const char* one, const char* several, std::vector<std::string> arguments) {
+    return {count == 1 ? one : several, std::move(arguments)};
+}
+
+/// `first`, and then the others.
+std::vector<ServerId> serversWith(ServerId first, const ServerSet& others = {});
+
+} // namespace raft::story

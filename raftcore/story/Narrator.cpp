@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Narrator.h"
+
+#include "raftcore/check/DefectText.h"
+#include "raftcore/explain/Reach.h"
+#include "raftcore/simulation/actions/ServerActions.h"
+#include "raftcore/story/ActionSteps.h"
+
+#include <algorithm>
+
+namespace raft {
+
+using namespace story;
+
+static Text openingText(const Cluster& start) {
+    Text text;
+    if (start.eventCount() > 0 || start.hasGuests())
+        return text;
+    if (const ServerId leader = start.leader(); leader != 0)
+        text = {QT_TRANSLATE_NOOP("text", "At the start, %1 leads term %2."),
+                {start.nameOf(leader), number(start.server(leader).persistent.currentTerm)}};
+    const Log& first = start.hosts().front().server.state().persistent.log;
+    const auto differs = [&first](const Host& host) {
+        return host.server.state().persistent.log.hash() != first.hash();
+    };
+    if (std::any_of(start.hosts().begin(), start.hosts().end(), differs))
+        addSentences(text, QT_TRANSLATE_NOOP("text", "The servers begin with different logs."));
+    ServerSet stopped;
+    for (const Host& host : start.hosts()) {
+        if (host.stopped)
+            stopped.insert(host.id());
+    }
+    if (!stopped.empty())
+        addSentences(text, counted(stopped.size(), QT_TRANSLATE_NOOP("text", "%1 is stopped from the start."),
+                                   QT_TRANSLATE_NOOP("text", "%1 are stopped from the start."),
+                                   {serverNames(stopped, start)}));
+    addSentences(text, defectsText(start));
+    return text;
+}
+
+Narrator::Narrator(const Cluster& start)
+    : opening_(openingText(start))
+    , isSound_(isPredictable(start))
+    , elections_(start)
+    , commands_(start)
+    , followers_(start)
+    , members_(start)
+    , prospect_(prospectOf(start))
+    , first_(start.eventCount()) {}
+
+bool Narrator::hasViolation(const Safety& safety) const {
+    return violations_ < safety.violations().size() && safety.violations()[violations_].event <= last_.index;
+}
+
+void Narrator::tellViolations(const Telling& telling, const Safety& safety) {
+    for (; hasViolation(safety); ++violations_) {
+        const Violation& each = safety.violations()[violations_];
+        const bool isAgain = std::exchange(isBroken_[static_cast<std::size_t>(each.property)], true);
+        if (each.event < first_)
+            continue;
+        Text text(isAgain ? QT_TRANSLATE_NOOP("text", "%1 is broken again.")
+                          : QT_TRANSLATE_NOOP("text", "%1 is broken."),
+                  {asWords(propertyText(each.property).title)});
+        addSentences(text, each.text);
+        text.next.emplace_back(kFullStop);
+        ServerSet witnesses;
+        for (const ServerId id : {each.witness.server, each.other.server}) {
+            if (id != 0)
+                witnesses.insert(id);
+        }
+        telling.tell(StoryKind::violation, std::move(text), serversWith(each.witness.server, witnesses)).isMinor =
+            isAgain;
+    }
+}
+
+static int turnOf(const StoryStep& step) {
+    const StoryKind kind = step.kind;
+    if (kind == StoryKind::start || kind == StoryKind::action || kind == StoryKind::command ||
+        kind == StoryKind::election)
+        return 0;
+    if (kind == StoryKind::detail && step.isMinor)
+        return 0;
+    return kind == StoryKind::mistake ? 1 : 2;
+}
+
+void Narrator::observe(const Event& event, const Cluster& after, const Safety& safety, std::vector<StoryStep>& steps) {
+    const std::size_t before = steps.size();
+    last_ = event.record;
+    if (event.action && (isTampering(*event.action) || !isPredictable(after)))
+        isSound_ = false;
+    const Telling telling{event, after, event.record.server == 0 ? nullptr : after.findHost(event.record.server),
+                          isSound_ && !hasViolation(safety), steps};
+    isSound_ = telling.isSound;
+    if (!opening_.empty())
+        telling.tell(StoryKind::start, std::exchange(opening_, {}), {});
+    if (event.action)
+        observeAction(telling);
+    details_.observe(telling);
+    members_.observe(telling);
+    elections_.observe(telling);
+    commands_.observe(telling);
+    clients_.observe(telling);
+    followers_.observe(telling, commands_.justDeleted());
+    tellMistakes(telling);
+    tellViolations(telling, safety);
+    if (steps.size() == before)
+        return;
+    // Within an event, causes come before their effects.
+    std::stable_sort(steps.begin() + static_cast<std::ptrdiff_t>(before), steps.end(),
+                     [](const StoryStep& a, const StoryStep& b) { return turnOf(a) < turnOf(b); });
+    prospect_ = prospectOf(after);
+    // What was counted has happened before these steps.
+    const auto isTurn = [](const StoryStep& each) {
+        return !each.isMinor && each.kind != StoryKind::snapshot && each.kind != StoryKind::detail;
+    };
+    if (const auto told = static_cast<std::ptrdiff_t>(steps.size());
+        commands_.hasCounted() &&
+        std::any_of(steps.begin() + static_cast<std::ptrdiff_t>(before), steps.end(), isTurn)) {
+        commands_.flush(telling);
+        std::rotate(steps.begin() + static_cast<std::ptrdiff_t>(before), steps.begin() + told, steps.end());
+    }
+}
+
+void Narrator::observeAction(const Telling& telling) {
+    tellAction(telling);
+    StoryStep* step = telling.actionStep();
+    const std::uint16_t marks = telling.event.record.marks;
+    const bool isFault = (marks & (mark::kStop | mark::kCut)) != 0;
+    if (!step)
+        return;
+    if (isFault || (marks & (mark::kStart | mark::kHeal)) != 0)
+        elections_.forgetFailures();
+    const Prospect now = prospectOf(telling.cluster);
+    const bool isHarmless = isFault && !step->isMinor && now == Prospect::leaderHasMajority;
+    // A timeout or a change of members has steps of its own for that.
+    const bool changesLinks =
+        isFault || (marks & (mark::kStart | mark::kHeal)) != 0 || telling.event.action->is<action::Disk>();
+    // Without a leader, a crash can be all that keeps a timer from running out.
+    if (const auto* restart = telling.event.action->as<action::Restart>();
+        restart && now == Prospect::electionPossible && prospect_ == now &&
+        telling.cluster.timing().electionTimers == TimerMode::automatic && step->text.next.empty())
+        addSentences(step->text, QT_TRANSLATE_NOOP("text", "Its election timer begins again, and nobody leads."));
+    if (changesLinks && (now != prospect_ || isHarmless) && now != Prospect::unknown) {
+        addSentences(step->text, prospectText(telling.cluster, now, prospect_));
+        step->isMinor = false;
+    }
+}
+
+void Narrator::tellMistakes(const Telling& telling) {
+    for (const Because& because : telling.event.reasons) {
+        const auto defect = static_cast<Defect>(because.values[0]);
+        if (because.reason != Reason::ruleLeftOut || !telling.host ||
+            std::find(mistakes_.begin(), mistakes_.end(), defect) != mistakes_.end())
+            continue;
+        mistakes_.push_back(defect);
+        telling.tellOfHost(StoryKind::mistake, QT_TRANSLATE_NOOP("text", "%1 breaks a rule here: “%2”."),
+                           {asWords(defectText(defect).title)});
+    }
+}
+
+void Narrator::finish(const Cluster& end, const Safety& safety, std::vector<StoryStep>& steps) {
+    Event last;
+    last.record = last_;
+    const Telling telling{last, end, nullptr, isSound_, steps};
+    commands_.flush(telling);
+    tellViolations(telling, safety);
+}
+
+} // namespace raft

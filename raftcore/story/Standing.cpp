@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Standing.h"
+
+#include "raftcore/explain/Reach.h"
+#include "raftcore/story/Names.h"
+
+#include <algorithm>
+
+namespace raft::story {
+
+bool isPredictable(const Cluster& cluster) { return !cluster.hasGuests() && explaining::followsEveryRule(cluster); }
+
+bool leads(const Host& host) {
+    return !host.stopped && host.knows(part::kRole) && host.server.state().role == Role::leader;
+}
+
+ServerId knownLeader(const Cluster& cluster) {
+    const ServerId leader = cluster.leader();
+    return leader != 0 && leads(*cluster.findHost(leader)) ? leader : 0;
+}
+
+/// Counts what the leader knows to be stored, and what it can still hear of.
+static bool mayCommitAnything(const Cluster& cluster, ServerId leader) {
+    const ServerState& state = cluster.server(leader);
+    ServerSet holders =
+        reachOf(cluster, leader, MessageKind::appendEntries).united(explaining::answersUnderWay(cluster, leader));
+    for (const Host& host : cluster.hosts()) {
+        const Progress* peer = state.progressOf(host.id());
+        // A full disk still confirms what it has.
+        const bool confirms = host.isActive() && host.server.state().persistent.log.lastIndex() > state.commitIndex &&
+                              explaining::passes(cluster, MessageKind::appendEntries, leader, host.id()) &&
+                              explaining::passes(cluster, MessageKind::appendEntriesReply, host.id(), leader);
+        if (confirms || (peer && peer->matchIndex > state.commitIndex))
+            holders.insert(host.id());
+    }
+    return state.persistent.log.lastIndex() > state.commitIndex ? state.configuration.isMajority(holders) : false;
+}
+
+bool mayCommitNewEntries(const Cluster& cluster, ServerId leader) {
+    const ServerState& state = cluster.server(leader);
+    if (reachesMajority(cluster, leader, MessageKind::appendEntries))
+        return true;
+    // The next configuration can have a majority within reach.
+    const bool isChanging = !state.configuration.outgoing.empty() || state.nextConfiguration || state.pendingChange;
+    return isChanging &&
+           (state.pendingChange || state.configurationIndex <= state.commitIndex || mayCommitAnything(cluster, leader));
+}
+
+Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
+    const Configuration& members = cluster.server(asker).configuration;
+    const ServerSet reached = reachOf(cluster, asker, request);
+    const auto share = [&](const char* sentence, const ServerSet& voters) {
+        return Text(sentence,
+                    {cluster.nameOf(asker), number(reached.intersection(voters).size()), number(voters.size())});
+    };
+    const auto isOnlyHalfLinked = [&](const Host& host) {
+        return host.isActive() && !reached.contains(host.id()) &&
+               explaining::passes(cluster, request, asker, host.id());
+    };
+    if (members.outgoing.empty() && std::none_of(cluster.hosts().begin(), cluster.hosts().end(), isOnlyHalfLinked))
+        return share(QT_TRANSLATE_NOOP("text", "%1 reaches only %2 of %3 servers."), members.voters);
+    if (members.outgoing.empty())
+        return share(QT_TRANSLATE_NOOP("text", "%1 can count on the answers of only %2 of %3 servers."),
+                     members.voters);
+    if (reached.intersection(members.voters).size() < members.votesNeeded())
+        return share(QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the %3 new voters."),
+                     members.voters);
+    return share(QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the %3 old voters."),
+                 members.outgoing);
+}
+
+Prospect prospectOf(const Cluster& cluster) {
+    if (!isPredictable(cluster))
+        return Prospect::unknown;
+    const ServerId leader = cluster.leader();
+    if (leader == 0 || cluster.findHost(leader)->paused)
+        return explaining::mayElect(cluster) ? Prospect::electionPossible : Prospect::electionImpossible;
+    if (reachesMajority(cluster, leader, MessageKind::appendEntries))
+        return Prospect::leaderHasMajority;
+    return mayCommitNewEntries(cluster, leader) ? Prospect::unknown : Prospect::leaderLacksMajority;
+}
+
+static Text powerlessText(const Cluster& cluster, ServerId leader) {
+    const Configuration& members = cluster.server(leader).configuration;
+    const bool isFinal = !mayCommitAnything(cluster, leader);
+    if (!members.outgoing.empty()) {
+        Text text(isFinal ? QT_TRANSLATE_NOOP("text", "%1 still leads, but cannot commit.")
+                          : QT_TRANSLATE_NOOP("text", "%1 still leads, but cannot commit new commands."),
+                  {cluster.nameOf(leader)});
+        addSentences(text, shortfallOf(cluster, leader, MessageKind::appendEntries));
+        return text;
+    }
+    Text text(isFinal ? QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 servers it cannot commit.")
+                      : QT_TRANSLATE_NOOP(
+                            "text", "%1 still leads, but with only %2 of %3 servers it cannot commit new commands."),
+              {cluster.nameOf(leader),
+               number(reachOf(cluster, leader, MessageKind::appendEntries).intersection(members.voters).size()),
+               number(members.voters.size())});
+    const auto hears = [&](const Host& host) {
+        return host.id() == leader ||
+               (host.isActive() && explaining::passes(cluster, MessageKind::appendEntries, leader, host.id()));
+    };
+    if (std::all_of(cluster.hosts().begin(), cluster.hosts().end(), hears))
+        addSentences(text, QT_TRANSLATE_NOOP("text", "Its heartbeats still reach the others."));
+    return text;
+}
+
+Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
+    const ServerId leader = cluster.leader();
+    if (now == Prospect::leaderLacksMajority)
+        return powerlessText(cluster, leader);
+    if (now == Prospect::electionImpossible)
+        return explaining::noElectionText(cluster);
+    if (now == Prospect::electionPossible && before == Prospect::electionImpossible)
+        return QT_TRANSLATE_NOOP("text", "A majority can elect a leader again.");
+    if (now == Prospect::electionPossible)
+        return leader == 0 ? QT_TRANSLATE_NOOP("text", "The heartbeats stop, and nobody leads.")
+                           : QT_TRANSLATE_NOOP("text", "The others will hear nothing from their leader.");
+    if (now == Prospect::unknown)
+        return {};
+    const ServerSet voters = cluster.server(leader).configuration.allVoters();
+    return {before == Prospect::leaderHasMajority
+                ? QT_TRANSLATE_NOOP("text", "%1 still reaches a majority: %2 of %3 servers.")
+                : QT_TRANSLATE_NOOP("text", "%1 reaches a majority again: %2 of %3 servers."),
+            {cluster.nameOf(leader),
+             number(reachOf(cluster, leader, MessageKind::appendEntries).intersection(voters).size()),
+             number(voters.size())}};
+}
+
+static Text leaderText(const Cluster& cluster, const Host& leader) {
+    const std::string name = cluster.nameOf(leader.id());
+    const std::string term = number(leader.server.state().persistent.currentTerm);
+    if (!leader.knows(part::kCurrentTerm))
+        return {QT_TRANSLATE_NOOP("text", "%1 leads."), {name}};
+    // A leader that has not applied all that is committed would name an old value.
+    const bool isCurrent = !leader.isGuest() && leader.server.state().lastApplied == cluster.committed().lastIndex();
+    if (!isCurrent || leader.store.keys().size() != 1)
+        return {QT_TRANSLATE_NOOP("text", "%1 leads term %2."), {name, term}};
+    Text text(QT_TRANSLATE_NOOP("text", "%1 leads term %2, and %3 is %4."), {name, term});
+    leader.store.keys().forEach([&text](const std::string& key, const std::string& value) {
+        text.arguments.push_back(shortened(printable(key), 24));
+        text.arguments.push_back(shortened(printable(value), 24));
+    });
+    return text;
+}
+
+Text standingOf(const Cluster& cluster) {
+    const ServerId leader = knownLeader(cluster);
+    ServerSet rivals;
+    ServerSet stopped;
+    ServerSet paused;
+    ServerSet unreached;
+    bool isAllKnown = true;
+    const Prospect prospect = prospectOf(cluster);
+    for (const Host& host : cluster.hosts()) {
+        isAllKnown = isAllKnown && host.knows(part::kRole);
+        if (!host.isActive())
+            (host.stopped ? stopped : paused).insert(host.id());
+        else if (leads(host) && host.id() != leader)
+            rivals.insert(host.id());
+        else if (prospect == Prospect::leaderHasMajority && host.id() != leader &&
+                 !explaining::passes(cluster, MessageKind::appendEntries, leader, host.id()))
+            unreached.insert(host.id());
+    }
+    Text text;
+    if (leader != 0 && prospect != Prospect::leaderLacksMajority)
+        text = leaderText(cluster, *cluster.findHost(leader));
+    else if (leader == 0 && isAllKnown)
+        text = prospect == Prospect::electionPossible && cluster.timing().electionTimers == TimerMode::automatic
+                   ? QT_TRANSLATE_NOOP("text", "Nobody leads, and the election timers run down.")
+                   : QT_TRANSLATE_NOOP("text", "Nobody leads.");
+    if (prospect == Prospect::leaderLacksMajority || prospect == Prospect::electionImpossible)
+        addSentences(text, prospectText(cluster, prospect, prospect));
+    const auto add = [&](const ServerSet& servers, const char* one, const char* several) {
+        if (!servers.empty())
+            addSentences(text, counted(servers.size(), one, several, {serverNames(servers, cluster)}));
+    };
+    add(rivals, QT_TRANSLATE_NOOP("text", "%1 acts as leader, too."),
+        QT_TRANSLATE_NOOP("text", "%1 act as leaders, too."));
+    add(unreached, QT_TRANSLATE_NOOP("text", "%1 does not hear the leader."),
+        QT_TRANSLATE_NOOP("text", "%1 do not hear the leader."));
+    add(stopped, QT_TRANSLATE_NOOP("text", "%1 is stopped."), QT_TRANSLATE_NOOP("text", "%1 are stopped."));
+    add(paused, QT_TRANSLATE_NOOP("text", "%1 is paused."), QT_TRANSLATE_NOOP("text", "%1 are paused."));
+    return text;
+}
+
+bool isSettled(const Cluster& cluster) {
+    const ServerId leader = knownLeader(cluster);
+    if (leader == 0)
+        return false;
+    const ServerState& state = cluster.server(leader);
+    return std::all_of(cluster.hosts().begin(), cluster.hosts().end(), [&](const Host& host) {
+        return host.id() == leader
+                   ? host.isActive()
+                   : !host.isActive() || !state.configuration.isVoter(host.id()) ||
+                         (host.server.state().leader == leader &&
+                          explaining::isHeardLeading(cluster, leader, state.persistent.currentTerm, host.id()));
+    });
+}
+
+} // namespace raft::story

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/explain/Majorities.h"
+
+// What a teacher would say about a cluster now: who leads, and whether anything can be committed or anybody elected.
+// "Cannot" means as things stand, until the next action.
+
+namespace raft::story {
+
+/// Whether "cannot" can be said of this cluster: its servers are ours, and keep the rules.
+bool isPredictable(const Cluster& cluster);
+
+/// True if the server runs, and is known to lead.
+bool leads(const Host& host);
+/// The server that `Cluster::leader` names, if that is known; otherwise 0.
+ServerId knownLeader(const Cluster& cluster);
+
+using explaining::reachesMajority;
+using explaining::reachOf;
+
+/// False only if no entry that the leader appends from now on can be committed by it.
+bool mayCommitNewEntries(const Cluster& cluster, ServerId leader);
+
+/// Why a server has no majority: "It reaches only 2 of 5 servers." The sentence begins with its name.
+Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request);
+
+enum class Prospect : std::uint8_t {
+    unknown,
+    leaderHasMajority,
+    leaderLacksMajority,
+    electionPossible,
+    electionImpossible,
+};
+Prospect prospectOf(const Cluster& cluster);
+/// A sentence for each but `unknown`. `before` is the prospect before the last action.
+Text prospectText(const Cluster& cluster, Prospect now, Prospect before);
+
+/// "S2 leads term 2, and x is 1. S4 is stopped." Empty if nothing is known.
+Text standingOf(const Cluster& cluster);
+
+/// Whether every running member follows one leader, so that nothing is about to change.
+bool isSettled(const Cluster& cluster);
+
+} // namespace raft::story
