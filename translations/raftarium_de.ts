@@ -164,6 +164,13 @@
     </message>
 </context>
 <context>
+    <name>Charts</name>
+    <message>
+        <source>term %1</source>
+        <translation>Term %1</translation>
+    </message>
+</context>
+<context>
     <name>CrashHandler</name>
     <message>
         <source>Your unsaved changes could not be recovered.</source>
@@ -1062,10 +1069,6 @@ Szenario: %3
         <translation>Warum</translation>
     </message>
     <message>
-        <source>The fields of the selection</source>
-        <translation>Die Felder der Auswahl</translation>
-    </message>
-    <message>
         <source>Rules</source>
         <translation>Regeln</translation>
     </message>
@@ -1116,6 +1119,18 @@ Szenario: %3
     <message>
         <source>Branches</source>
         <translation>Zweige</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Start</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <translation>Felder</translation>
     </message>
 </context>
 <context>
@@ -6574,8 +6589,8 @@ Szenario: %3
         <translation>per Joint Consensus (§6)</translation>
     </message>
     <message>
-        <source>one at a time (D 4.1)</source>
-        <translation>einzeln (D 4.1)</translation>
+        <source>one at a time (dissertation 4.1)</source>
+        <translation>einzeln (Dissertation 4.1)</translation>
     </message>
     <message>
         <source>Name…</source>
@@ -6679,6 +6694,10 @@ Szenario: %3
     <message>
         <source>Which entries are safe?</source>
         <translation>Welche Einträge sind sicher?</translation>
+    </message>
+    <message>
+        <source>Stop %1 and lose its messages in flight</source>
+        <translation>%1 stoppen und seine Nachrichten unterwegs verlieren</translation>
     </message>
 </context>
 <context>
@@ -7190,12 +7209,35 @@ Szenario: %3
         <translation>Ein Doppelklick zeigt den Bereich groß</translation>
     </message>
     <message>
-        <source>Close; click its name at the bottom of the window to reopen it</source>
-        <translation>Schließen; der Name unten im Fenster holt den Bereich zurück</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Close; View → Panels opens it again</source>
+        <translation>Schließen; Ansicht → Bereiche öffnet es wieder</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::CardView</name>
+    <message>
+        <source>All fields</source>
+        <translation>Alle Felder</translation>
+    </message>
+    <message>
+        <source>More actions…</source>
+        <translation>Mehr…</translation>
+    </message>
+    <message>
+        <source> ms</source>
+        <translation> ms</translation>
+    </message>
+    <message>
+        <source>How long a message takes, in both directions</source>
+        <translation>Wie lange eine Nachricht braucht, in beiden Richtungen</translation>
+    </message>
+    <message>
+        <source>delay</source>
+        <translation>Laufzeit</translation>
     </message>
 </context>
 <context>
@@ -7232,39 +7274,6 @@ Szenario: %3
         <translation>Diagramme</translation>
     </message>
     <message>
-        <source>Commit index, by server</source>
-        <translation>Commit-Index je Server</translation>
-    </message>
-    <message>
-        <source>0 after a crash, until a leader sends it</source>
-        <translation>nach einem Absturz wieder 0, bis ein Leader ihn nennt</translation>
-    </message>
-    <message>
-        <source>Term</source>
-        <translation>Term</translation>
-    </message>
-    <message>
-        <source>Elections: from the first candidate to the leader</source>
-        <translation>Wahlen: vom ersten Kandidaten bis zum Leader</translation>
-    </message>
-    <message>
-        <source>Commits: from the leader&apos;s log to the majority</source>
-        <translation>Commits: vom Log des Leaders bis zur Mehrheit</translation>
-    </message>
-    <message>
-        <source>Log length, by server</source>
-        <translation>Länge des Logs je Server</translation>
-    </message>
-    <message>
-        <source>Messages per second, by kind</source>
-        <translation>Nachrichten pro Sekunde nach Art</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <extracomment>The title of a chart, and its last values</extracomment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
         <source>Save the data as CSV…</source>
         <translation>Zahlen als CSV speichern…</translation>
     </message>
@@ -7283,6 +7292,71 @@ Szenario: %3
     <message>
         <source>The data was saved to “%1”.</source>
         <translation>Die Zahlen stehen in „%1“.</translation>
+    </message>
+    <message>
+        <source>Press Play, and the first election begins.</source>
+        <translation>Starte die Wiedergabe, und die erste Wahl beginnt.</translation>
+    </message>
+    <message>
+        <source>Send a command to see this.</source>
+        <translation>Sende einen Befehl, um das zu sehen.</translation>
+    </message>
+    <message>
+        <source>How much has each server committed?</source>
+        <translation>Wie viel hat jeder Server committet?</translation>
+    </message>
+    <message>
+        <source>entries, from 0 to %1; a crash forgets it</source>
+        <translation>Einträge, von 0 bis %1; ein Absturz löscht den Stand</translation>
+    </message>
+    <message>
+        <source>When did a new term begin?</source>
+        <translation>Wann begann ein neuer Term?</translation>
+    </message>
+    <message>
+        <source>the highest term</source>
+        <translation>der höchste Term</translation>
+    </message>
+    <message>
+        <source>How long did each election take?</source>
+        <translation>Wie lange dauerte jede Wahl?</translation>
+    </message>
+    <message>
+        <source>from the first candidate to the leader</source>
+        <translation>vom ersten Kandidaten bis zum Leader</translation>
+    </message>
+    <message>
+        <source>Stop the leader, and let the others elect a new one.</source>
+        <translation>Stoppe den Leader und lass die anderen einen neuen wählen.</translation>
+    </message>
+    <message>
+        <source>How long did each commit take?</source>
+        <translation>Wie lange dauerte jeder Commit?</translation>
+    </message>
+    <message>
+        <source>from the leader&apos;s log to the majority</source>
+        <translation>vom Log des Leaders bis zur Mehrheit</translation>
+    </message>
+    <message>
+        <source>How long is each log?</source>
+        <translation>Wie lang ist jedes Log?</translation>
+    </message>
+    <message>
+        <source>entries, from 0 to %1</source>
+        <translation>Einträge, von 0 bis %1</translation>
+    </message>
+    <message>
+        <source>Which messages are sent, and when?</source>
+        <translation>Welche Nachrichten werden wann gesendet?</translation>
+    </message>
+    <message>
+        <source>per second, from 0 to %1</source>
+        <translation>pro Sekunde, von 0 bis %1</translation>
+    </message>
+    <message>
+        <source>%1, at %2</source>
+        <extracomment>A chart&apos;s value, and the time</extracomment>
+        <translation>%1, bei %2</translation>
     </message>
 </context>
 <context>
@@ -7315,32 +7389,32 @@ Szenario: %3
         <translation>Befehl für den Speicher</translation>
     </message>
     <message>
-        <source>set KEY VALUE, get KEY, del KEY, cas KEY EXPECTED NEW (press : to come here)</source>
-        <translation>set SCHLÜSSEL WERT, get SCHLÜSSEL, del SCHLÜSSEL, cas SCHLÜSSEL ERWARTET NEU (mit : kommst du hierher)</translation>
-    </message>
-    <message>
-        <source>⏎ to %1</source>
-        <translation>⏎ an %1</translation>
-    </message>
-    <message>
-        <source>⏎ to the leader</source>
-        <translation>⏎ an den Leader</translation>
-    </message>
-    <message>
-        <source>⏎ to the leader, %1</source>
-        <translation>⏎ an den Leader, %1</translation>
-    </message>
-    <message>
-        <source>⏎ to %1 · ⇧⏎ to %2</source>
-        <translation>⏎ an %1 · ⇧⏎ an %2</translation>
-    </message>
-    <message>
         <source>Send</source>
         <translation>Senden</translation>
     </message>
     <message>
-        <source>⏎ to the leader; there is none yet</source>
-        <translation>⏎ an den Leader; noch gibt es keinen</translation>
+        <source>set KEY VALUE, get KEY, del KEY, cas KEY EXPECTED NEW (press : to come here; Shift+Enter sends to the selected server)</source>
+        <translation>set SCHLÜSSEL WERT, get SCHLÜSSEL, del SCHLÜSSEL, cas SCHLÜSSEL ERWARTET NEU (mit : kommst du hierher; Umschalt+Eingabe sendet an den gewählten Server)</translation>
+    </message>
+    <message>
+        <source>to %1</source>
+        <translation>an %1</translation>
+    </message>
+    <message>
+        <source>to the leader; there is none</source>
+        <translation>an den Leader; es gibt keinen</translation>
+    </message>
+    <message>
+        <source>to the leader, %1</source>
+        <translation>an den Leader, %1</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>kein Leader</translation>
+    </message>
+    <message>
+        <source>“%1” was not sent, because there is no leader.</source>
+        <translation>„%1“ wurde nicht gesendet, weil es keinen Leader gibt.</translation>
     </message>
 </context>
 <context>
@@ -7437,8 +7511,8 @@ Szenario: %3
         <translation>Joint Consensus (§6)</translation>
     </message>
     <message>
-        <source>One at a time (D 4.1)</source>
-        <translation>Einzeln (D 4.1)</translation>
+        <source>One at a time (dissertation 4.1)</source>
+        <translation>Einzeln (Dissertation 4.1)</translation>
     </message>
     <message>
         <source>Leave the joint configuration only when asked to</source>
@@ -7929,10 +8003,6 @@ Szenario: %3
 <context>
     <name>raftarium::EventsPanel</name>
     <message>
-        <source>Events</source>
-        <translation>Ereignisse</translation>
-    </message>
-    <message>
         <source>List heartbeats that only reset timers</source>
         <translation>Ob auch Heartbeats erscheinen, die nur Timer zurücksetzen</translation>
     </message>
@@ -7947,6 +8017,14 @@ Szenario: %3
     <message>
         <source>with heartbeats</source>
         <translation>mit Heartbeats</translation>
+    </message>
+    <message>
+        <source>every event</source>
+        <translation>jedes Ereignis</translation>
+    </message>
+    <message>
+        <source>Find</source>
+        <translation>Suchen</translation>
     </message>
 </context>
 <context>
@@ -8774,6 +8852,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The future is hidden; K shows it again</source>
         <translation>Die Zukunft ist verborgen; K zeigt sie wieder</translation>
+    </message>
+    <message>
+        <source>future hidden</source>
+        <translation>Zukunft verborgen</translation>
     </message>
 </context>
 <context>
@@ -9995,10 +10077,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Heartbeats ausblenden</translation>
     </message>
     <message>
-        <source>Show keys and values on the stage</source>
-        <translation>Schlüssel und Werte auf der Bühne zeigen</translation>
-    </message>
-    <message>
         <source>Timeline shows time, not lines</source>
         <translation>Zeitleiste zeigt Zeit, nicht Zeilen</translation>
     </message>
@@ -10081,6 +10159,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>New lecture</source>
         <translation>Neue Vorlesung</translation>
+    </message>
+    <message>
+        <source>Tab</source>
+        <translation>Tab</translation>
+    </message>
+    <message>
+        <source>Open the card of the selection</source>
+        <translation>Die Karte der Auswahl öffnen</translation>
+    </message>
+    <message>
+        <source>Show several keys of each server</source>
+        <translation>Mehrere Schlüssel je Server zeigen</translation>
     </message>
 </context>
 <context>
@@ -10680,24 +10770,24 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Wer von einem Leader hört, ignoriert RequestVote (§6)</translation>
     </message>
     <message>
-        <source>Ask before an election (PreVote, D 9.6)</source>
-        <translation>Vor einer Wahl nachfragen (PreVote, D 9.6)</translation>
+        <source>Ask before an election (PreVote, dissertation 9.6)</source>
+        <translation>Vor einer Wahl nachfragen (PreVote, Dissertation 9.6)</translation>
     </message>
     <message>
-        <source>A leader without a majority steps down (CheckQuorum, D 6.2)</source>
-        <translation>Ein Leader, der keine Mehrheit hört, tritt zurück (D 6.2)</translation>
+        <source>A leader without a majority steps down (CheckQuorum, dissertation 6.2)</source>
+        <translation>Ein Leader, der keine Mehrheit hört, tritt zurück (Dissertation 6.2)</translation>
     </message>
     <message>
-        <source>A leader can transfer its leadership (D 3.10)</source>
-        <translation>Ein Leader kann die Führung übergeben (D 3.10)</translation>
+        <source>A leader can transfer its leadership (dissertation 3.10)</source>
+        <translation>Ein Leader kann die Führung übergeben (Dissertation 3.10)</translation>
     </message>
     <message>
-        <source>Reads without log entries (ReadIndex, §8, D 6.4)</source>
-        <translation>Lesen ohne Log-Einträge (ReadIndex, §8, D 6.4)</translation>
+        <source>Reads without log entries (ReadIndex, §8, dissertation 6.4)</source>
+        <translation>Lesen ohne Log-Einträge (ReadIndex, §8, Dissertation 6.4)</translation>
     </message>
     <message>
-        <source>Leaders answer reads by lease (D 6.4.1)</source>
-        <translation>Leader lesen per Lease (D 6.4.1)</translation>
+        <source>Leaders answer reads by lease (dissertation 6.4.1)</source>
+        <translation>Leader lesen per Lease (Dissertation 6.4.1)</translation>
     </message>
     <message>
         <source>Clients number and retry their commands (§8)</source>
@@ -10708,8 +10798,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Server kommen und gehen per Joint Consensus (§6)</translation>
     </message>
     <message>
-        <source>Membership changes one server at a time (D 4.1)</source>
-        <translation>Server kommen und gehen einzeln (D 4.1)</translation>
+        <source>Membership changes one server at a time (dissertation 4.1)</source>
+        <translation>Server kommen und gehen einzeln (Dissertation 4.1)</translation>
     </message>
     <message>
         <source>Servers of higher priority campaign first</source>
@@ -10720,8 +10810,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Konfigurationen gelten erst, wenn sie angewendet sind</translation>
     </message>
     <message>
-        <source>Leaders replicate while writing to disk (D 10.2.1)</source>
-        <translation>Leader senden, bevor sie selbst fertig geschrieben haben (D 10.2.1)</translation>
+        <source>Leaders replicate while writing to disk (dissertation 10.2.1)</source>
+        <translation>Leader senden, bevor sie selbst fertig geschrieben haben (Dissertation 10.2.1)</translation>
     </message>
     <message>
         <source>off</source>
@@ -10732,12 +10822,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Einträge je Nachricht, höchstens</translation>
     </message>
     <message>
-        <source>Pipelining: messages in flight (D 10.2.2)</source>
-        <translation>Pipelining: Nachrichten zugleich (D 10.2.2)</translation>
+        <source>Pipelining: messages in flight (dissertation 10.2.2)</source>
+        <translation>Pipelining: Nachrichten zugleich (Dissertation 10.2.2)</translation>
     </message>
     <message>
-        <source>Batching: entries per message (D 10.2.2)</source>
-        <translation>Batching: Einträge je Nachricht (D 10.2.2)</translation>
+        <source>Batching: entries per message (dissertation 10.2.2)</source>
+        <translation>Batching: Einträge je Nachricht (Dissertation 10.2.2)</translation>
     </message>
     <message>
         <source>Entry bytes per message</source>
@@ -11099,11 +11189,25 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
 </context>
 <context>
-    <name>raftarium::SpaceTimePanel</name>
+    <name>raftarium::SizeControl</name>
     <message>
-        <source>scroll to zoom · click to go there</source>
-        <translation>das Mausrad zoomt · ein Klick springt dorthin</translation>
+        <source>Start again with one server less</source>
+        <translation>Mit einem Server weniger neu beginnen</translation>
     </message>
+    <message>
+        <source>Start again with one more server</source>
+        <translation>Mit einem Server mehr neu beginnen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers</source>
+        <translation>
+            <numerusform>%n Server</numerusform>
+            <numerusform>%n Server</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::SpaceTimePanel</name>
     <message>
         <source>Filter: S1, term 2, RequestVote, x=3</source>
         <translation>Filter: S1, Term 2, RequestVote, x=3</translation>
@@ -11119,6 +11223,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Collapse idle time</source>
         <translation>Leerlauf nimmt keinen Platz ein</translation>
+    </message>
+    <message>
+        <source>arrows are messages, shaded wedges heartbeats · scroll to zoom</source>
+        <translation>Pfeile sind Nachrichten, getönte Keile Heartbeats · Scrollen zoomt</translation>
     </message>
 </context>
 <context>
@@ -11225,6 +11333,49 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Click the rows to cut off, or draw a line between them; Esc ends.</source>
         <translation>Klicke auf die Zeilen, die du abtrennen willst, oder ziehe eine Linie; Esc beendet das.</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::StartPanel</name>
+    <message>
+        <source>done</source>
+        <translation>erledigt</translation>
+    </message>
+    <message>
+        <source>to do</source>
+        <translation>offen</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Öffnen</translation>
+    </message>
+    <message>
+        <source>Raft in five minutes</source>
+        <translation>Raft in fünf Minuten</translation>
+    </message>
+    <message>
+        <source>If Raft is new to you</source>
+        <translation>Wenn Raft neu für dich ist</translation>
+    </message>
+    <message>
+        <source>The paper</source>
+        <translation>Das Paper</translation>
+    </message>
+    <message>
+        <source>Every claim and figure as a run</source>
+        <translation>Jede Aussage und Abbildung als Lauf</translation>
+    </message>
+    <message>
+        <source>For a class</source>
+        <translation>Für den Unterricht</translation>
+    </message>
+    <message>
+        <source>Lectures and exams</source>
+        <translation>Vorlesungen und Klausuren</translation>
     </message>
 </context>
 <context>
@@ -11367,6 +11518,17 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Steps of the run</source>
         <translation>Schritte des Laufs</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::StepsView</name>
+    <message>
+        <source>What has happened</source>
+        <translation>Was geschehen ist</translation>
+    </message>
+    <message>
+        <source>Elections, commands and faults are listed here as they happen.</source>
+        <translation>Wahlen, Befehle und Störungen stehen hier, sobald sie geschehen.</translation>
     </message>
 </context>
 <context>
@@ -11649,18 +11811,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Legende</translation>
     </message>
     <message>
-        <source>? legend</source>
-        <translation>? Legende</translation>
-    </message>
-    <message>
-        <source>F5 present</source>
-        <translation>F5 Präsentation</translation>
-    </message>
-    <message>
-        <source>Show the stage to an audience</source>
-        <translation>Die Bühne einem Publikum zeigen</translation>
-    </message>
-    <message>
         <source>Rows instead of the ring</source>
         <translation>Zeilen statt Kreis</translation>
     </message>
@@ -11684,14 +11834,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         </translation>
     </message>
     <message>
-        <source>? safe</source>
-        <translation>? sicher</translation>
-    </message>
-    <message>
-        <source>✓ safe</source>
-        <translation>✓ sicher</translation>
-    </message>
-    <message>
         <source>Steps that no correct Raft could take</source>
         <translation>Schritte, die kein richtiges Raft tun könnte</translation>
     </message>
@@ -11706,6 +11848,30 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Every promise of Raft has been kept so far</source>
         <translation>Bisher hat Raft jedes Versprechen gehalten</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>Bibliothek</translation>
+    </message>
+    <message>
+        <source>The paper, lessons, lectures and scenarios</source>
+        <translation>Das Paper, Lektionen, Vorlesungen und Szenarien</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>Vorführen</translation>
+    </message>
+    <message>
+        <source>Show the stage to an audience (F5)</source>
+        <translation>Die Bühne einem Publikum zeigen (F5)</translation>
+    </message>
+    <message>
+        <source>? Safety unknown</source>
+        <translation>? Sicherheit offen</translation>
+    </message>
+    <message>
+        <source>✓ Safety holds</source>
+        <translation>✓ Sicherheit gilt</translation>
     </message>
 </context>
 <context>
@@ -11731,16 +11897,20 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ereignis %1</translation>
     </message>
     <message>
-        <source>%1, actual %2</source>
-        <translation>%1, erreicht %2</translation>
-    </message>
-    <message>
         <source>Pause</source>
         <translation>Pause</translation>
     </message>
     <message>
         <source>Play</source>
         <translation>Abspielen</translation>
+    </message>
+    <message>
+        <source>Speed: easy to follow</source>
+        <translation>Tempo: zum Mitlesen</translation>
+    </message>
+    <message>
+        <source>%1; the computer manages %2</source>
+        <translation>%1; der Rechner schafft %2</translation>
     </message>
 </context>
 <context>
@@ -11993,10 +12163,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Sprache</translation>
     </message>
     <message>
-        <source>Play with a cluster</source>
-        <translation>Mit einem Cluster spielen</translation>
-    </message>
-    <message>
         <source>Start from logs…</source>
         <translation>Mit Logs beginnen…</translation>
     </message>
@@ -12043,6 +12209,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Back to the hits</source>
         <translation>Zurück zu den Treffern</translation>
+    </message>
+    <message>
+        <source>‹ Back to the cluster</source>
+        <translation>‹ Zurück zum Cluster</translation>
     </message>
 </context>
 <context>
@@ -20045,10 +20215,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Dorthin</translation>
     </message>
     <message>
-        <source>✓ safe</source>
-        <translation>✓ sicher</translation>
-    </message>
-    <message>
         <source>✗ broken</source>
         <translation>✗ verletzt</translation>
     </message>
@@ -20253,56 +20419,56 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein neuer Leader nimmt zuerst an, dass er mit keinem Follower einen Eintrag gemeinsam hat; danach steigt der Index nur.</translation>
     </message>
     <message>
-        <source>AppendEntries, receiver 1</source>
-        <translation>AppendEntries, Empfänger 1</translation>
+        <source>AppendEntries, receiver&apos;s rule 1</source>
+        <translation>AppendEntries, Regel 1 des Empfängers</translation>
     </message>
     <message>
         <source>A leader of an older term is refused.</source>
         <translation>Ein Leader aus einem älteren Term wird abgelehnt.</translation>
     </message>
     <message>
-        <source>AppendEntries, receiver 2</source>
-        <translation>AppendEntries, Empfänger 2</translation>
+        <source>AppendEntries, receiver&apos;s rule 2</source>
+        <translation>AppendEntries, Regel 2 des Empfängers</translation>
     </message>
     <message>
         <source>Entries are refused unless the log holds an entry at prevLogIndex whose term is prevLogTerm.</source>
         <translation>Einträge werden abgelehnt, wenn im Log direkt vor ihnen kein Eintrag mit dem Term steht, den der Leader dort hat.</translation>
     </message>
     <message>
-        <source>AppendEntries, receiver 3</source>
-        <translation>AppendEntries, Empfänger 3</translation>
+        <source>AppendEntries, receiver&apos;s rule 3</source>
+        <translation>AppendEntries, Regel 3 des Empfängers</translation>
     </message>
     <message>
         <source>An entry that conflicts with a new one is deleted, with all that follow it.</source>
         <translation>Ein Eintrag, der einem neuen widerspricht, wird gelöscht, samt allen, die ihm folgen.</translation>
     </message>
     <message>
-        <source>AppendEntries, receiver 4</source>
-        <translation>AppendEntries, Empfänger 4</translation>
+        <source>AppendEntries, receiver&apos;s rule 4</source>
+        <translation>AppendEntries, Regel 4 des Empfängers</translation>
     </message>
     <message>
         <source>Entries that the log does not hold yet are appended.</source>
         <translation>Einträge, die noch nicht im Log stehen, werden angehängt.</translation>
     </message>
     <message>
-        <source>AppendEntries, receiver 5</source>
-        <translation>AppendEntries, Empfänger 5</translation>
+        <source>AppendEntries, receiver&apos;s rule 5</source>
+        <translation>AppendEntries, Regel 5 des Empfängers</translation>
     </message>
     <message>
         <source>commitIndex follows the leader&apos;s, but never beyond the last entry that this message confirms.</source>
         <translation>commitIndex folgt dem des Leaders, aber nie über den letzten Eintrag hinaus, für den diese Nachricht bürgt.</translation>
     </message>
     <message>
-        <source>RequestVote, receiver 1</source>
-        <translation>RequestVote, Empfänger 1</translation>
+        <source>RequestVote, receiver&apos;s rule 1</source>
+        <translation>RequestVote, Regel 1 des Empfängers</translation>
     </message>
     <message>
         <source>A candidate of an older term is denied.</source>
         <translation>Ein Kandidat aus einem älteren Term bekommt keine Stimme.</translation>
     </message>
     <message>
-        <source>RequestVote, receiver 2</source>
-        <translation>RequestVote, Empfänger 2</translation>
+        <source>RequestVote, receiver&apos;s rule 2</source>
+        <translation>RequestVote, Regel 2 des Empfängers</translation>
     </message>
     <message>
         <source>The vote goes to one candidate per term, and only if its log is at least as up to date as the voter&apos;s.</source>
@@ -20513,60 +20679,60 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Snapshot, der nicht weiter reicht als das, was der Follower schon als committet kennt, ändert nichts; der Leader macht mit den Einträgen dahinter weiter.</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 1</source>
-        <translation>InstallSnapshot, Empfänger 1</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 1</source>
+        <translation>InstallSnapshot, Regel 1 des Empfängers</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 2</source>
-        <translation>InstallSnapshot, Empfänger 2</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 2</source>
+        <translation>InstallSnapshot, Regel 2 des Empfängers</translation>
     </message>
     <message>
         <source>The first chunk begins a new snapshot file.</source>
         <translation>Mit dem ersten Stück beginnt eine neue Snapshot-Datei.</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 3</source>
-        <translation>InstallSnapshot, Empfänger 3</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 3</source>
+        <translation>InstallSnapshot, Regel 3 des Empfängers</translation>
     </message>
     <message>
         <source>A chunk is written at its offset, never after a gap.</source>
         <translation>Ein Stück wird an seinen Offset geschrieben, nie hinter eine Lücke.</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 4</source>
-        <translation>InstallSnapshot, Empfänger 4</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 4</source>
+        <translation>InstallSnapshot, Regel 4 des Empfängers</translation>
     </message>
     <message>
         <source>Each chunk is answered; nothing else is done before the last one has arrived.</source>
         <translation>Jedes Stück wird beantwortet; sonst geschieht nichts, bis das letzte da ist.</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 5</source>
-        <translation>InstallSnapshot, Empfänger 5</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 5</source>
+        <translation>InstallSnapshot, Regel 5 des Empfängers</translation>
     </message>
     <message>
         <source>The whole snapshot is saved, and replaces any that covers less.</source>
         <translation>Der ganze Snapshot wird gespeichert und ersetzt jeden, der weniger umfasst.</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 6</source>
-        <translation>InstallSnapshot, Empfänger 6</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 6</source>
+        <translation>InstallSnapshot, Regel 6 des Empfängers</translation>
     </message>
     <message>
         <source>If the log holds the snapshot&apos;s last entry, what follows it stays.</source>
         <translation>Enthält das Log den letzten Eintrag des Snapshots, so bleibt alles stehen, was danach kommt.</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 7</source>
-        <translation>InstallSnapshot, Empfänger 7</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 7</source>
+        <translation>InstallSnapshot, Regel 7 des Empfängers</translation>
     </message>
     <message>
         <source>Otherwise the whole log is discarded.</source>
         <translation>Sonst wird das ganze Log verworfen.</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 8</source>
-        <translation>InstallSnapshot, Empfänger 8</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 8</source>
+        <translation>InstallSnapshot, Regel 8 des Empfängers</translation>
     </message>
     <message>
         <source>The state machine is reset from the snapshot, and the configuration is taken from it.</source>
@@ -21590,10 +21756,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Blocked: %1</source>
         <translation>Blockiert: %1</translation>
-    </message>
-    <message>
-        <source>Every server is stopped. Select one and press S to start it again.</source>
-        <translation>Alle Server sind angehalten. Wähle einen aus und drücke S, um ihn neu zu starten.</translation>
     </message>
     <message>
         <source>Election timers are manual. Select a server and press T to trigger its timeout.</source>
@@ -29277,6 +29439,194 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 wins term %2 with the votes of %3, in round %4.</source>
         <translation>%1 gewinnt Term %2 mit den Stimmen von %3, in Runde %4.</translation>
+    </message>
+    <message>
+        <source>✓ Safety holds</source>
+        <translation>✓ Sicherheit gilt</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>Bibliothek</translation>
+    </message>
+    <message>
+        <source>delay in ms</source>
+        <translation>Laufzeit in ms</translation>
+    </message>
+    <message>
+        <source>All fields</source>
+        <translation>Alle Felder</translation>
+    </message>
+    <message>
+        <source>More actions…</source>
+        <translation>Mehr…</translation>
+    </message>
+    <message>
+        <source>Start again with one server less</source>
+        <translation>Mit einem Server weniger neu beginnen</translation>
+    </message>
+    <message>
+        <source>Start again with one more server</source>
+        <translation>Mit einem Server mehr neu beginnen</translation>
+    </message>
+    <message>
+        <source>Elections, commands and faults are listed here as they happen.</source>
+        <translation>Wahlen, Befehle und Störungen stehen hier, sobald sie geschehen.</translation>
+    </message>
+    <message>
+        <source>The command was not sent, because there is no leader.</source>
+        <translation>Der Befehl wurde nicht gesendet, weil es keinen Leader gibt.</translation>
+    </message>
+    <message>
+        <source>‹ Back to the cluster</source>
+        <translation>‹ Zurück zum Cluster</translation>
+    </message>
+    <message>
+        <source>Switch joint consensus on, and add %1</source>
+        <translation>Joint Consensus einschalten und %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Tap the leader, and stop it</source>
+        <translation>Tippe auf den Leader und stoppe ihn</translation>
+    </message>
+    <message>
+        <source>Cut link</source>
+        <translation>Getrennte Verbindung</translation>
+    </message>
+    <message>
+        <source>no message passes between its two ends</source>
+        <translation>zwischen ihren beiden Enden kommt keine Nachricht durch</translation>
+    </message>
+    <message>
+        <source>dissertation</source>
+        <translation>Dissertation</translation>
+    </message>
+    <message>
+        <source>Every server is stopped. Click one to restart it.</source>
+        <translation>Alle Server sind gestoppt. Klicke auf einen, um ihn neu zu starten.</translation>
+    </message>
+    <message>
+        <source>This is a real Raft cluster. Try to break it.</source>
+        <translation>Das ist ein echter Raft-Cluster. Mach ihn kaputt.</translation>
+    </message>
+    <message>
+        <source>Send a command</source>
+        <translation>Sende einen Befehl</translation>
+    </message>
+    <message>
+        <source>Click the leader, and stop it</source>
+        <translation>Klicke auf den Leader und stoppe ihn</translation>
+    </message>
+    <message>
+        <source>Split the network with Partition</source>
+        <translation>Teile das Netz mit „Partition“</translation>
+    </message>
+    <message>
+        <source>Drag the timeline back</source>
+        <translation>Zieh die Zeitleiste zurück</translation>
+    </message>
+    <message>
+        <source>Figure 2 alone</source>
+        <translation>Nur Abbildung 2</translation>
+    </message>
+    <message>
+        <source>The whole paper</source>
+        <translation>Das ganze Paper</translation>
+    </message>
+    <message>
+        <source>The dissertation</source>
+        <translation>Die Dissertation</translation>
+    </message>
+    <message>
+        <source>As in production</source>
+        <translation>Wie in der Praxis</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>next heartbeat</source>
+        <translation>nächster Heartbeat</translation>
+    </message>
+    <message>
+        <source>election timeout</source>
+        <translation>Wahl-Timeout</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
+    </message>
+    <message>
+        <source>Isolate</source>
+        <translation>Isolieren</translation>
+    </message>
+    <message>
+        <source>Stop, and lose its messages in flight</source>
+        <translation>Stoppen, und seine Nachrichten gehen verloren</translation>
+    </message>
+    <message>
+        <source>The link %1–%2 is cut</source>
+        <translation>Die Verbindung %1–%2 ist getrennt</translation>
+    </message>
+    <message>
+        <source>The link is cut from %1 to %2</source>
+        <translation>Die Verbindung ist von %1 zu %2 getrennt</translation>
+    </message>
+    <message>
+        <source>The link is cut from %2 to %1</source>
+        <translation>Die Verbindung ist von %2 zu %1 getrennt</translation>
+    </message>
+    <message>
+        <source>The link %1–%2</source>
+        <translation>Die Verbindung %1–%2</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>Reparieren</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>Trennen</translation>
+    </message>
+    <message>
+        <source>way</source>
+        <translation>Weg</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>Verzögern</translation>
+    </message>
+    <message>
+        <source>Deliver</source>
+        <translation>Zustellen</translation>
+    </message>
+    <message>
+        <source>%1, stopped in term %2</source>
+        <translation>%1, gestoppt in Term %2</translation>
+    </message>
+    <message>
+        <source>%1, paused in term %2</source>
+        <translation>%1, eingefroren in Term %2</translation>
+    </message>
+    <message>
+        <source>%1, leader of term %2</source>
+        <translation>%1, Leader von Term %2</translation>
+    </message>
+    <message>
+        <source>%1, follower in term %2</source>
+        <translation>%1, Follower in Term %2</translation>
+    </message>
+    <message>
+        <source>%1, candidate in term %2</source>
+        <translation>%1, Kandidat in Term %2</translation>
+    </message>
+    <message>
+        <source>in %1 ms</source>
+        <translation>in %1 ms</translation>
     </message>
 </context>
 </TS>

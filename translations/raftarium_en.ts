@@ -196,6 +196,16 @@
     </message>
 </context>
 <context>
+    <name>raftarium::SizeControl</name>
+    <message numerus="yes">
+        <source>%n servers</source>
+        <translation>
+            <numerusform>%n server</numerusform>
+            <numerusform>%n servers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>raftarium::TestPanel</name>
     <message numerus="yes">
         <source>Testing: %n situations played so far</source>

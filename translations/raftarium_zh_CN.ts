@@ -164,6 +164,13 @@
     </message>
 </context>
 <context>
+    <name>Charts</name>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+</context>
+<context>
     <name>CrashHandler</name>
     <message>
         <source>Your unsaved changes could not be recovered.</source>
@@ -1055,10 +1062,6 @@ Scenario: %3
         <translation>原因</translation>
     </message>
     <message>
-        <source>The fields of the selection</source>
-        <translation>所选对象的字段</translation>
-    </message>
-    <message>
         <source>Rules</source>
         <translation>规则</translation>
     </message>
@@ -1109,6 +1112,18 @@ Scenario: %3
     <message>
         <source>Branches</source>
         <translation>分支</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <translation>字段</translation>
     </message>
 </context>
 <context>
@@ -6653,8 +6668,8 @@ Scenario: %3
         <translation>通过联合共识（§6）</translation>
     </message>
     <message>
-        <source>one at a time (D 4.1)</source>
-        <translation>单步变更（D 4.1）</translation>
+        <source>one at a time (dissertation 4.1)</source>
+        <translation>单步变更（博士论文 4.1）</translation>
     </message>
     <message>
         <source>Heartbeat</source>
@@ -6671,6 +6686,10 @@ Scenario: %3
     <message>
         <source>Which entries are safe?</source>
         <translation>哪些条目是安全的？</translation>
+    </message>
+    <message>
+        <source>Stop %1 and lose its messages in flight</source>
+        <translation>停止 %1 并丢弃它在途的消息</translation>
     </message>
 </context>
 <context>
@@ -7180,12 +7199,35 @@ Scenario: %3
         <translation>双击可将面板移到主区域</translation>
     </message>
     <message>
-        <source>Close; click its name at the bottom of the window to reopen it</source>
-        <translation>关闭；点击窗口底部的名称可重新打开</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Close; View → Panels opens it again</source>
+        <translation>关闭；可在“视图 → 面板”中重新打开</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::CardView</name>
+    <message>
+        <source>All fields</source>
+        <translation>全部字段</translation>
+    </message>
+    <message>
+        <source>More actions…</source>
+        <translation>更多操作…</translation>
+    </message>
+    <message>
+        <source> ms</source>
+        <translation> ms</translation>
+    </message>
+    <message>
+        <source>How long a message takes, in both directions</source>
+        <translation>消息所需的时间，两个方向相同</translation>
+    </message>
+    <message>
+        <source>delay</source>
+        <translation>延迟</translation>
     </message>
 </context>
 <context>
@@ -7222,39 +7264,6 @@ Scenario: %3
         <translation>图表</translation>
     </message>
     <message>
-        <source>Commit index, by server</source>
-        <translation>各服务器的提交索引</translation>
-    </message>
-    <message>
-        <source>0 after a crash, until a leader sends it</source>
-        <translation>崩溃后为 0，直到领导者发来为止</translation>
-    </message>
-    <message>
-        <source>Term</source>
-        <translation>任期</translation>
-    </message>
-    <message>
-        <source>Elections: from the first candidate to the leader</source>
-        <translation>选举：从出现第一个候选人到选出领导者</translation>
-    </message>
-    <message>
-        <source>Commits: from the leader&apos;s log to the majority</source>
-        <translation>提交：从写入领导者的日志到复制到多数派</translation>
-    </message>
-    <message>
-        <source>Log length, by server</source>
-        <translation>各服务器的日志长度</translation>
-    </message>
-    <message>
-        <source>Messages per second, by kind</source>
-        <translation>每秒各类消息数</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <extracomment>The title of a chart, and its last values</extracomment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>Save the data as CSV…</source>
         <translation>将数据保存为 CSV…</translation>
     </message>
@@ -7273,6 +7282,71 @@ Scenario: %3
     <message>
         <source>The data was saved to “%1”.</source>
         <translation>数据已保存到“%1”。</translation>
+    </message>
+    <message>
+        <source>Press Play, and the first election begins.</source>
+        <translation>点击播放，第一次选举就会开始。</translation>
+    </message>
+    <message>
+        <source>Send a command to see this.</source>
+        <translation>发送一条命令就能看到。</translation>
+    </message>
+    <message>
+        <source>How much has each server committed?</source>
+        <translation>每台服务器提交了多少？</translation>
+    </message>
+    <message>
+        <source>entries, from 0 to %1; a crash forgets it</source>
+        <translation>条目数，从 0 到 %1；崩溃后归零</translation>
+    </message>
+    <message>
+        <source>When did a new term begin?</source>
+        <translation>新任期何时开始？</translation>
+    </message>
+    <message>
+        <source>the highest term</source>
+        <translation>最高的任期</translation>
+    </message>
+    <message>
+        <source>How long did each election take?</source>
+        <translation>每次选举用了多久？</translation>
+    </message>
+    <message>
+        <source>from the first candidate to the leader</source>
+        <translation>从第一个候选人出现到选出领导者</translation>
+    </message>
+    <message>
+        <source>Stop the leader, and let the others elect a new one.</source>
+        <translation>停止领导者，让其他服务器选出新的领导者。</translation>
+    </message>
+    <message>
+        <source>How long did each commit take?</source>
+        <translation>每次提交用了多久？</translation>
+    </message>
+    <message>
+        <source>from the leader&apos;s log to the majority</source>
+        <translation>从进入领导者的日志到多数派持有</translation>
+    </message>
+    <message>
+        <source>How long is each log?</source>
+        <translation>每份日志有多长？</translation>
+    </message>
+    <message>
+        <source>entries, from 0 to %1</source>
+        <translation>条目数，从 0 到 %1</translation>
+    </message>
+    <message>
+        <source>Which messages are sent, and when?</source>
+        <translation>何时发送了哪些消息？</translation>
+    </message>
+    <message>
+        <source>per second, from 0 to %1</source>
+        <translation>每秒条数，从 0 到 %1</translation>
+    </message>
+    <message>
+        <source>%1, at %2</source>
+        <extracomment>A chart&apos;s value, and the time</extracomment>
+        <translation>%1，时间 %2</translation>
     </message>
 </context>
 <context>
@@ -7305,32 +7379,32 @@ Scenario: %3
         <translation>发给存储的命令</translation>
     </message>
     <message>
-        <source>set KEY VALUE, get KEY, del KEY, cas KEY EXPECTED NEW (press : to come here)</source>
-        <translation>set KEY VALUE、get KEY、del KEY、cas KEY EXPECTED NEW（按 : 可跳到这里）</translation>
-    </message>
-    <message>
-        <source>⏎ to %1</source>
-        <translation>⏎ 发给 %1</translation>
-    </message>
-    <message>
-        <source>⏎ to the leader</source>
-        <translation>⏎ 发给领导者</translation>
-    </message>
-    <message>
-        <source>⏎ to the leader, %1</source>
-        <translation>⏎ 发给领导者 %1</translation>
-    </message>
-    <message>
-        <source>⏎ to %1 · ⇧⏎ to %2</source>
-        <translation>⏎ 发给 %1 · ⇧⏎ 发给 %2</translation>
-    </message>
-    <message>
         <source>Send</source>
         <translation>发送</translation>
     </message>
     <message>
-        <source>⏎ to the leader; there is none yet</source>
-        <translation>⏎ 发给领导者；目前还没有</translation>
+        <source>set KEY VALUE, get KEY, del KEY, cas KEY EXPECTED NEW (press : to come here; Shift+Enter sends to the selected server)</source>
+        <translation>set 键 值、get 键、del 键、cas 键 期望值 新值（按 : 跳到这里；Shift+Enter 发给选中的服务器）</translation>
+    </message>
+    <message>
+        <source>to %1</source>
+        <translation>发给 %1</translation>
+    </message>
+    <message>
+        <source>to the leader; there is none</source>
+        <translation>发给领导者；现在没有</translation>
+    </message>
+    <message>
+        <source>to the leader, %1</source>
+        <translation>发给领导者 %1</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>没有领导者</translation>
+    </message>
+    <message>
+        <source>“%1” was not sent, because there is no leader.</source>
+        <translation>“%1”没有发送，因为现在没有领导者。</translation>
     </message>
 </context>
 <context>
@@ -7427,8 +7501,8 @@ Scenario: %3
         <translation>联合共识（§6）</translation>
     </message>
     <message>
-        <source>One at a time (D 4.1)</source>
-        <translation>单步变更（D 4.1）</translation>
+        <source>One at a time (dissertation 4.1)</source>
+        <translation>单步变更（博士论文 4.1）</translation>
     </message>
     <message>
         <source>Leave the joint configuration only when asked to</source>
@@ -7915,10 +7989,6 @@ Scenario: %3
 <context>
     <name>raftarium::EventsPanel</name>
     <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
         <source>List heartbeats that only reset timers</source>
         <translation>列出只重置计时器的心跳</translation>
     </message>
@@ -7933,6 +8003,14 @@ Scenario: %3
     <message>
         <source>Find in events</source>
         <translation>在事件中查找</translation>
+    </message>
+    <message>
+        <source>every event</source>
+        <translation>每个事件</translation>
+    </message>
+    <message>
+        <source>Find</source>
+        <translation>查找</translation>
     </message>
 </context>
 <context>
@@ -8758,6 +8836,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The future is hidden; K shows it again</source>
         <translation>未来已隐藏；按 K 重新显示</translation>
+    </message>
+    <message>
+        <source>future hidden</source>
+        <translation>未来已隐藏</translation>
     </message>
 </context>
 <context>
@@ -9978,10 +10060,6 @@ Click to go to the event that wrote it.</source>
         <translation>隐藏心跳</translation>
     </message>
     <message>
-        <source>Show keys and values on the stage</source>
-        <translation>在舞台上显示键和值</translation>
-    </message>
-    <message>
         <source>Timeline shows time, not lines</source>
         <translation>时间轴显示时间而非行号</translation>
     </message>
@@ -10064,6 +10142,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>New lecture</source>
         <translation>新建讲义</translation>
+    </message>
+    <message>
+        <source>Tab</source>
+        <translation>Tab</translation>
+    </message>
+    <message>
+        <source>Open the card of the selection</source>
+        <translation>打开所选对象的卡片</translation>
+    </message>
+    <message>
+        <source>Show several keys of each server</source>
+        <translation>显示每台服务器的多个键</translation>
     </message>
 </context>
 <context>
@@ -10660,24 +10750,24 @@ Click to go to the event that wrote it.</source>
         <translation>能收到领导者消息的服务器忽略 RequestVote（§6）</translation>
     </message>
     <message>
-        <source>Ask before an election (PreVote, D 9.6)</source>
-        <translation>选举前先询问（PreVote，D 9.6）</translation>
+        <source>Ask before an election (PreVote, dissertation 9.6)</source>
+        <translation>选举前先询问（PreVote，博士论文 9.6）</translation>
     </message>
     <message>
-        <source>A leader without a majority steps down (CheckQuorum, D 6.2)</source>
-        <translation>失去多数派的领导者退位（CheckQuorum，D 6.2）</translation>
+        <source>A leader without a majority steps down (CheckQuorum, dissertation 6.2)</source>
+        <translation>失去多数派的领导者退位（CheckQuorum，博士论文 6.2）</translation>
     </message>
     <message>
-        <source>A leader can transfer its leadership (D 3.10)</source>
-        <translation>领导者可以转移领导权（D 3.10）</translation>
+        <source>A leader can transfer its leadership (dissertation 3.10)</source>
+        <translation>领导者可以转移领导权（博士论文 3.10）</translation>
     </message>
     <message>
-        <source>Reads without log entries (ReadIndex, §8, D 6.4)</source>
-        <translation>读请求不写日志条目（ReadIndex，§8，D 6.4）</translation>
+        <source>Reads without log entries (ReadIndex, §8, dissertation 6.4)</source>
+        <translation>读请求不写日志条目（ReadIndex，§8，博士论文 6.4）</translation>
     </message>
     <message>
-        <source>Leaders answer reads by lease (D 6.4.1)</source>
-        <translation>领导者凭租约回复读请求（D 6.4.1）</translation>
+        <source>Leaders answer reads by lease (dissertation 6.4.1)</source>
+        <translation>领导者凭租约回复读请求（博士论文 6.4.1）</translation>
     </message>
     <message>
         <source>Clients number and retry their commands (§8)</source>
@@ -10688,8 +10778,8 @@ Click to go to the event that wrote it.</source>
         <translation>通过联合共识变更成员（§6）</translation>
     </message>
     <message>
-        <source>Membership changes one server at a time (D 4.1)</source>
-        <translation>单步变更成员，每次一台（D 4.1）</translation>
+        <source>Membership changes one server at a time (dissertation 4.1)</source>
+        <translation>单步变更成员，每次一台（博士论文 4.1）</translation>
     </message>
     <message>
         <source>Servers of higher priority campaign first</source>
@@ -10700,8 +10790,8 @@ Click to go to the event that wrote it.</source>
         <translation>配置在应用时生效</translation>
     </message>
     <message>
-        <source>Leaders replicate while writing to disk (D 10.2.1)</source>
-        <translation>领导者一边写盘一边复制（D 10.2.1）</translation>
+        <source>Leaders replicate while writing to disk (dissertation 10.2.1)</source>
+        <translation>领导者一边写盘一边复制（博士论文 10.2.1）</translation>
     </message>
     <message>
         <source>A leader whose disk is full steps down</source>
@@ -10712,12 +10802,12 @@ Click to go to the event that wrote it.</source>
         <translation>每条消息的条目上限</translation>
     </message>
     <message>
-        <source>Pipelining: messages in flight (D 10.2.2)</source>
-        <translation>流水线：在途消息数（D 10.2.2）</translation>
+        <source>Pipelining: messages in flight (dissertation 10.2.2)</source>
+        <translation>流水线：在途消息数（博士论文 10.2.2）</translation>
     </message>
     <message>
-        <source>Batching: entries per message (D 10.2.2)</source>
-        <translation>批处理：每条消息的条目数（D 10.2.2）</translation>
+        <source>Batching: entries per message (dissertation 10.2.2)</source>
+        <translation>批处理：每条消息的条目数（博士论文 10.2.2）</translation>
     </message>
     <message>
         <source>Entry bytes per message</source>
@@ -11077,11 +11167,24 @@ Click to go to the event that wrote it.</source>
     </message>
 </context>
 <context>
-    <name>raftarium::SpaceTimePanel</name>
+    <name>raftarium::SizeControl</name>
     <message>
-        <source>scroll to zoom · click to go there</source>
-        <translation>滚动缩放 · 点击跳转</translation>
+        <source>Start again with one server less</source>
+        <translation>减少一台服务器，重新开始</translation>
     </message>
+    <message>
+        <source>Start again with one more server</source>
+        <translation>增加一台服务器，重新开始</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers</source>
+        <translation>
+            <numerusform>%n 台服务器</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::SpaceTimePanel</name>
     <message>
         <source>Filter: S1, term 2, RequestVote, x=3</source>
         <translation>筛选：S1 任期 2 RequestVote x=3</translation>
@@ -11097,6 +11200,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Collapse idle time</source>
         <translation>折叠空闲时间</translation>
+    </message>
+    <message>
+        <source>arrows are messages, shaded wedges heartbeats · scroll to zoom</source>
+        <translation>箭头是消息，阴影楔形是心跳 · 滚动可缩放</translation>
     </message>
 </context>
 <context>
@@ -11203,6 +11310,49 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Click the rows to cut off, or draw a line between them; Esc ends.</source>
         <translation>点击要隔开的行，或在行之间画一条线；按 Esc 结束。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::StartPanel</name>
+    <message>
+        <source>done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>to do</source>
+        <translation>待完成</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Raft in five minutes</source>
+        <translation>五分钟了解 Raft</translation>
+    </message>
+    <message>
+        <source>If Raft is new to you</source>
+        <translation>如果你初次接触 Raft</translation>
+    </message>
+    <message>
+        <source>The paper</source>
+        <translation>论文</translation>
+    </message>
+    <message>
+        <source>Every claim and figure as a run</source>
+        <translation>每个论断和每幅图都有一次运行</translation>
+    </message>
+    <message>
+        <source>For a class</source>
+        <translation>课堂教学</translation>
+    </message>
+    <message>
+        <source>Lectures and exams</source>
+        <translation>讲义和考试</translation>
     </message>
 </context>
 <context>
@@ -11345,6 +11495,17 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Steps of the run</source>
         <translation>运行的步骤</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::StepsView</name>
+    <message>
+        <source>What has happened</source>
+        <translation>已经发生的事</translation>
+    </message>
+    <message>
+        <source>Elections, commands and faults are listed here as they happen.</source>
+        <translation>选举、命令和故障发生时会列在这里。</translation>
     </message>
 </context>
 <context>
@@ -11622,18 +11783,6 @@ Click to go to the event that wrote it.</source>
         <translation>图例</translation>
     </message>
     <message>
-        <source>? legend</source>
-        <translation>? 图例</translation>
-    </message>
-    <message>
-        <source>F5 present</source>
-        <translation>F5 演示</translation>
-    </message>
-    <message>
-        <source>Show the stage to an audience</source>
-        <translation>向观众展示舞台</translation>
-    </message>
-    <message>
         <source>Rows instead of the ring</source>
         <translation>用分行代替环形</translation>
     </message>
@@ -11656,14 +11805,6 @@ Click to go to the event that wrote it.</source>
         </translation>
     </message>
     <message>
-        <source>? safe</source>
-        <translation>? 安全</translation>
-    </message>
-    <message>
-        <source>✓ safe</source>
-        <translation>✓ 安全</translation>
-    </message>
-    <message>
         <source>Steps that no correct Raft could take</source>
         <translation>正确的 Raft 不可能走出的步骤</translation>
     </message>
@@ -11678,6 +11819,30 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Every promise of Raft has been kept so far</source>
         <translation>到目前为止，Raft 的所有保证都成立</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>资料库</translation>
+    </message>
+    <message>
+        <source>The paper, lessons, lectures and scenarios</source>
+        <translation>论文、课程、讲义和场景</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>演示</translation>
+    </message>
+    <message>
+        <source>Show the stage to an audience (F5)</source>
+        <translation>向观众展示舞台（F5）</translation>
+    </message>
+    <message>
+        <source>? Safety unknown</source>
+        <translation>? 安全性未知</translation>
+    </message>
+    <message>
+        <source>✓ Safety holds</source>
+        <translation>✓ 安全性成立</translation>
     </message>
 </context>
 <context>
@@ -11703,16 +11868,20 @@ Click to go to the event that wrote it.</source>
         <translation>事件 %1</translation>
     </message>
     <message>
-        <source>%1, actual %2</source>
-        <translation>%1，实际 %2</translation>
-    </message>
-    <message>
         <source>Pause</source>
         <translation>暂停</translation>
     </message>
     <message>
         <source>Play</source>
         <translation>播放</translation>
+    </message>
+    <message>
+        <source>Speed: easy to follow</source>
+        <translation>速度：便于跟上</translation>
+    </message>
+    <message>
+        <source>%1; the computer manages %2</source>
+        <translation>%1；计算机只能达到 %2</translation>
     </message>
 </context>
 <context>
@@ -11963,10 +12132,6 @@ Click to go to the event that wrote it.</source>
         <translation>语言</translation>
     </message>
     <message>
-        <source>Play with a cluster</source>
-        <translation>动手玩集群</translation>
-    </message>
-    <message>
         <source>Start from logs…</source>
         <translation>从日志开始…</translation>
     </message>
@@ -12013,6 +12178,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Back to the hits</source>
         <translation>返回搜索结果</translation>
+    </message>
+    <message>
+        <source>‹ Back to the cluster</source>
+        <translation>‹ 返回集群</translation>
     </message>
 </context>
 <context>
@@ -21850,56 +22019,56 @@ Click to go to the event that wrote it.</source>
         <translation>新领导者假定还没有任何跟随者的日志与自己的匹配；这个索引只增不减。</translation>
     </message>
     <message>
-        <source>AppendEntries, receiver 1</source>
-        <translation>AppendEntries，接收方 1</translation>
+        <source>AppendEntries, receiver&apos;s rule 1</source>
+        <translation>AppendEntries，接收方规则 1</translation>
     </message>
     <message>
         <source>A leader of an older term is refused.</source>
         <translation>拒绝旧任期的领导者。</translation>
     </message>
     <message>
-        <source>AppendEntries, receiver 2</source>
-        <translation>AppendEntries，接收方 2</translation>
+        <source>AppendEntries, receiver&apos;s rule 2</source>
+        <translation>AppendEntries，接收方规则 2</translation>
     </message>
     <message>
         <source>Entries are refused unless the log holds an entry at prevLogIndex whose term is prevLogTerm.</source>
         <translation>除非日志在 prevLogIndex 处有任期为 prevLogTerm 的条目，否则拒绝这些条目。</translation>
     </message>
     <message>
-        <source>AppendEntries, receiver 3</source>
-        <translation>AppendEntries，接收方 3</translation>
+        <source>AppendEntries, receiver&apos;s rule 3</source>
+        <translation>AppendEntries，接收方规则 3</translation>
     </message>
     <message>
         <source>An entry that conflicts with a new one is deleted, with all that follow it.</source>
         <translation>与新条目冲突的条目，连同它之后的所有条目，都要删除。</translation>
     </message>
     <message>
-        <source>AppendEntries, receiver 4</source>
-        <translation>AppendEntries，接收方 4</translation>
+        <source>AppendEntries, receiver&apos;s rule 4</source>
+        <translation>AppendEntries，接收方规则 4</translation>
     </message>
     <message>
         <source>Entries that the log does not hold yet are appended.</source>
         <translation>追加日志中还没有的条目。</translation>
     </message>
     <message>
-        <source>AppendEntries, receiver 5</source>
-        <translation>AppendEntries，接收方 5</translation>
+        <source>AppendEntries, receiver&apos;s rule 5</source>
+        <translation>AppendEntries，接收方规则 5</translation>
     </message>
     <message>
         <source>commitIndex follows the leader&apos;s, but never beyond the last entry that this message confirms.</source>
         <translation>commitIndex 跟着领导者推进，但不会超过这条消息确认的最后一个条目。</translation>
     </message>
     <message>
-        <source>RequestVote, receiver 1</source>
-        <translation>RequestVote，接收方 1</translation>
+        <source>RequestVote, receiver&apos;s rule 1</source>
+        <translation>RequestVote，接收方规则 1</translation>
     </message>
     <message>
         <source>A candidate of an older term is denied.</source>
         <translation>拒绝旧任期的候选人。</translation>
     </message>
     <message>
-        <source>RequestVote, receiver 2</source>
-        <translation>RequestVote，接收方 2</translation>
+        <source>RequestVote, receiver&apos;s rule 2</source>
+        <translation>RequestVote，接收方规则 2</translation>
     </message>
     <message>
         <source>The vote goes to one candidate per term, and only if its log is at least as up to date as the voter&apos;s.</source>
@@ -22114,60 +22283,60 @@ Click to go to the event that wrote it.</source>
         <translation>如果快照没有超出跟随者已知提交的范围，就什么也不改变；领导者从快照之后继续。</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 1</source>
-        <translation>InstallSnapshot，接收方 1</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 1</source>
+        <translation>InstallSnapshot，接收方规则 1</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 2</source>
-        <translation>InstallSnapshot，接收方 2</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 2</source>
+        <translation>InstallSnapshot，接收方规则 2</translation>
     </message>
     <message>
         <source>The first chunk begins a new snapshot file.</source>
         <translation>收到第一个分块时，新建一个快照文件。</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 3</source>
-        <translation>InstallSnapshot，接收方 3</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 3</source>
+        <translation>InstallSnapshot，接收方规则 3</translation>
     </message>
     <message>
         <source>A chunk is written at its offset, never after a gap.</source>
         <translation>分块写入它的偏移处，前面不能留有空缺。</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 4</source>
-        <translation>InstallSnapshot，接收方 4</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 4</source>
+        <translation>InstallSnapshot，接收方规则 4</translation>
     </message>
     <message>
         <source>Each chunk is answered; nothing else is done before the last one has arrived.</source>
         <translation>每个分块都要回复；最后一个分块到达之前，不做别的事。</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 5</source>
-        <translation>InstallSnapshot，接收方 5</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 5</source>
+        <translation>InstallSnapshot，接收方规则 5</translation>
     </message>
     <message>
         <source>The whole snapshot is saved, and replaces any that covers less.</source>
         <translation>保存完整的快照，并替换掉范围更小的快照。</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 6</source>
-        <translation>InstallSnapshot，接收方 6</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 6</source>
+        <translation>InstallSnapshot，接收方规则 6</translation>
     </message>
     <message>
         <source>If the log holds the snapshot&apos;s last entry, what follows it stays.</source>
         <translation>如果日志中有快照的最后一个条目，就保留它之后的部分。</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 7</source>
-        <translation>InstallSnapshot，接收方 7</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 7</source>
+        <translation>InstallSnapshot，接收方规则 7</translation>
     </message>
     <message>
         <source>Otherwise the whole log is discarded.</source>
         <translation>否则丢弃整个日志。</translation>
     </message>
     <message>
-        <source>InstallSnapshot, receiver 8</source>
-        <translation>InstallSnapshot，接收方 8</translation>
+        <source>InstallSnapshot, receiver&apos;s rule 8</source>
+        <translation>InstallSnapshot，接收方规则 8</translation>
     </message>
     <message>
         <source>The state machine is reset from the snapshot, and the configuration is taken from it.</source>
@@ -23458,10 +23627,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Go there</source>
         <translation>跳转</translation>
-    </message>
-    <message>
-        <source>✓ safe</source>
-        <translation>✓ 安全</translation>
     </message>
     <message>
         <source>✗ broken</source>
@@ -24776,10 +24941,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Blocked: %1</source>
         <translation>已拦截：%1</translation>
-    </message>
-    <message>
-        <source>Every server is stopped. Select one and press S to start it again.</source>
-        <translation>所有服务器都已停止。选中一台，按 S 键重新启动它。</translation>
     </message>
     <message>
         <source>Election timers are manual. Select a server and press T to trigger its timeout.</source>
@@ -29247,6 +29408,194 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 wins term %2 with the votes of %3, in round %4.</source>
         <translation>第 %4 轮中，%1 凭 %3 的选票赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>✓ Safety holds</source>
+        <translation>✓ 安全性成立</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>资料库</translation>
+    </message>
+    <message>
+        <source>delay in ms</source>
+        <translation>延迟（ms）</translation>
+    </message>
+    <message>
+        <source>All fields</source>
+        <translation>全部字段</translation>
+    </message>
+    <message>
+        <source>More actions…</source>
+        <translation>更多操作…</translation>
+    </message>
+    <message>
+        <source>Start again with one server less</source>
+        <translation>减少一台服务器，重新开始</translation>
+    </message>
+    <message>
+        <source>Start again with one more server</source>
+        <translation>增加一台服务器，重新开始</translation>
+    </message>
+    <message>
+        <source>Elections, commands and faults are listed here as they happen.</source>
+        <translation>选举、命令和故障发生时会列在这里。</translation>
+    </message>
+    <message>
+        <source>The command was not sent, because there is no leader.</source>
+        <translation>命令没有发送，因为现在没有领导者。</translation>
+    </message>
+    <message>
+        <source>‹ Back to the cluster</source>
+        <translation>‹ 返回集群</translation>
+    </message>
+    <message>
+        <source>Switch joint consensus on, and add %1</source>
+        <translation>开启联合共识并添加 %1</translation>
+    </message>
+    <message>
+        <source>Tap the leader, and stop it</source>
+        <translation>点按领导者并停止它</translation>
+    </message>
+    <message>
+        <source>Cut link</source>
+        <translation>切断的链路</translation>
+    </message>
+    <message>
+        <source>no message passes between its two ends</source>
+        <translation>两端之间没有消息能通过</translation>
+    </message>
+    <message>
+        <source>dissertation</source>
+        <translation>博士论文</translation>
+    </message>
+    <message>
+        <source>Every server is stopped. Click one to restart it.</source>
+        <translation>所有服务器都已停止。点击一台即可重启。</translation>
+    </message>
+    <message>
+        <source>This is a real Raft cluster. Try to break it.</source>
+        <translation>这是一个真正的 Raft 集群。试着破坏它。</translation>
+    </message>
+    <message>
+        <source>Send a command</source>
+        <translation>发送一条命令</translation>
+    </message>
+    <message>
+        <source>Click the leader, and stop it</source>
+        <translation>点击领导者并停止它</translation>
+    </message>
+    <message>
+        <source>Split the network with Partition</source>
+        <translation>用“分区”分割网络</translation>
+    </message>
+    <message>
+        <source>Drag the timeline back</source>
+        <translation>把时间线往回拖</translation>
+    </message>
+    <message>
+        <source>Figure 2 alone</source>
+        <translation>仅图 2</translation>
+    </message>
+    <message>
+        <source>The whole paper</source>
+        <translation>整篇论文</translation>
+    </message>
+    <message>
+        <source>The dissertation</source>
+        <translation>博士论文</translation>
+    </message>
+    <message>
+        <source>As in production</source>
+        <translation>如同生产系统</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>next heartbeat</source>
+        <translation>下一次心跳</translation>
+    </message>
+    <message>
+        <source>election timeout</source>
+        <translation>选举超时</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Isolate</source>
+        <translation>隔离</translation>
+    </message>
+    <message>
+        <source>Stop, and lose its messages in flight</source>
+        <translation>停止并丢弃它在途的消息</translation>
+    </message>
+    <message>
+        <source>The link %1–%2 is cut</source>
+        <translation>链路 %1–%2 已切断</translation>
+    </message>
+    <message>
+        <source>The link is cut from %1 to %2</source>
+        <translation>从 %1 到 %2 的方向已切断</translation>
+    </message>
+    <message>
+        <source>The link is cut from %2 to %1</source>
+        <translation>从 %2 到 %1 的方向已切断</translation>
+    </message>
+    <message>
+        <source>The link %1–%2</source>
+        <translation>链路 %1–%2</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>修复</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>切断</translation>
+    </message>
+    <message>
+        <source>way</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Deliver</source>
+        <translation>送达</translation>
+    </message>
+    <message>
+        <source>%1, stopped in term %2</source>
+        <translation>%1，已停止，任期 %2</translation>
+    </message>
+    <message>
+        <source>%1, paused in term %2</source>
+        <translation>%1，已暂停，任期 %2</translation>
+    </message>
+    <message>
+        <source>%1, leader of term %2</source>
+        <translation>%1，任期 %2 的领导者</translation>
+    </message>
+    <message>
+        <source>%1, follower in term %2</source>
+        <translation>%1，任期 %2 的跟随者</translation>
+    </message>
+    <message>
+        <source>%1, candidate in term %2</source>
+        <translation>%1，任期 %2 的候选人</translation>
+    </message>
+    <message>
+        <source>in %1 ms</source>
+        <translation>%1 ms 后</translation>
     </message>
 </context>
 </TS>

@@ -54,7 +54,7 @@ void startWith(MainWindow& window, const WindowArguments& arguments) {
     else if (!arguments.welcomes)
         window.player().play();
     else if (!window.lecturing().resume() && !window.learning().resume())
-        window.welcome().open();
+        window.playFreeCluster();
     window.files().offerRecovery();
 }
 

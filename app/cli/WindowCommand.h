@@ -13,7 +13,7 @@ struct WindowArguments {
     raft::ClusterConfiguration configuration;
     /// A file to open, or several that form one log; none for a new run.
     QStringList files;
-    /// True if the command line asks for nothing: the window then starts with the last lesson or the welcome page.
+    /// True if the command line asks for nothing: the window then starts with the last lesson or a running cluster.
     bool welcomes = false;
     /// The user's own Raft, to run as the servers of the new cluster; usually empty.
     raft::ProgramSource program = {};

@@ -20,6 +20,7 @@ Card::Card(const char* name, QWidget* parent)
     : QWidget(parent)
     , tabs_(new QTabBar)
     , note_(styled("quiet", new ElidedLabel))
+    , close_(styled("panelButton", named("closePanel", new QToolButton)))
     , pages_(new QStackedWidget) {
     setObjectName(QString::fromLatin1(name));
     auto* column = makeColumn(this, {1, 1, 1, 6}, 0);
@@ -35,17 +36,16 @@ Card::Card(const char* name, QWidget* parent)
     tabs_->setToolTip(tr("Double-click to move the panel to the main area"));
     note_->setWhole(true);
     note_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    auto* closeButton = styled("panelButton", new QToolButton);
-    closeButton->setText(QStringLiteral("×"));
-    closeButton->setFocusPolicy(Qt::TabFocus);
-    closeButton->setToolTip(tr("Close; click its name at the bottom of the window to reopen it"));
-    closeButton->setAccessibleName(tr("Close"));
+    close_->setText(QStringLiteral("×"));
+    close_->setFocusPolicy(Qt::TabFocus);
+    close_->setToolTip(tr("Close; View → Panels opens it again"));
+    close_->setAccessibleName(tr("Close"));
     row->addWidget(tabs_);
     row->addWidget(note_, 1);
-    row->addWidget(closeButton);
+    row->addWidget(close_);
     column->addWidget(head);
     column->addWidget(pages_, 1);
-    connect(closeButton, &QToolButton::clicked, this, &Card::closeWanted);
+    connect(close_, &QToolButton::clicked, this, &Card::closeWanted);
     connect(tabs_, &QTabBar::currentChanged, this, [this](int place) {
         if (filling_ || place < 0)
             return;
@@ -90,6 +90,7 @@ void Card::setPanels(const QList<Panel*>& panels, Panel* current) {
     }
     // A hidden tab bar does not report by itself that its size has changed.
     tabs_->updateGeometry();
+    tabs_->parentWidget()->layout()->activate();
     refreshNote();
     setVisible(!panels.isEmpty());
 }
@@ -103,6 +104,8 @@ Panel* Card::current() const { return panels_.value(tabs_->currentIndex()); }
 
 void Card::setHeadShown(bool isShown) { tabs_->parentWidget()->setVisible(isShown); }
 
+void Card::setClosable(bool isClosable) { close_->setVisible(isClosable); }
+
 int Card::wantedHeight() const {
     const QMargins margins = layout()->contentsMargins();
     const int page = current() ? current()->content()->sizeHint().height() : 0;
@@ -113,6 +116,15 @@ int Card::widthOfTabs() const {
     // The close button, and the space around it.
     const int rest = 2 * fontMetrics().height() + 2 * tabs_->parentWidget()->layout()->spacing();
     return panels_.size() > 1 ? tabs_->sizeHint().width() + rest : 0;
+}
+
+/// The tabs stay scrolled after a moment with too little room, even if they all fit again.
+void Card::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    const QScopedValueRollback<bool> filling(filling_, true);
+    const int current = tabs_->currentIndex();
+    tabs_->setCurrentIndex(0);
+    tabs_->setCurrentIndex(current);
 }
 
 /// Shows the window title of the panel's content beside the tabs.

@@ -7,6 +7,7 @@
 
 class QStackedWidget;
 class QTabBar;
+class QToolButton;
 
 /// Panels that share a place.
 namespace raftarium {
@@ -29,6 +30,7 @@ public:
     [[nodiscard]] Panel* current() const;
     /// A lesson below the stage has no height to spare for a single tab.
     void setHeadShown(bool isShown);
+    void setClosable(bool isClosable);
     /// The preferred height of the panel in front, including the tabs.
     [[nodiscard]] int wantedHeight() const;
     /// The width at which no tab is hidden behind arrows.
@@ -41,11 +43,15 @@ signals:
     void bigWanted(raftarium::Panel* panel);
     void closeWanted();
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     void refreshNote();
 
     QTabBar* tabs_;
     ElidedLabel* note_;
+    QToolButton* close_;
     QStackedWidget* pages_;
     QList<Panel*> panels_;
     bool filling_ = false;

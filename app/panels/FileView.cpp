@@ -35,7 +35,7 @@ QByteArray viewJson(const QByteArray& before, const ViewState& view, const Playe
         json[kPlaces] = places;
     QJsonArray shown;
     for (const Panel* panel : panels.panels()) {
-        if (panel->info().home != PanelHome::window && panels.isOpen(panel))
+        if (panel->info().home != PanelHome::window && !panel->info().isOptional && panels.isOpen(panel))
             shown.append(nameInFiles(*panel));
     }
     json[kPanels] = shown;
@@ -64,7 +64,10 @@ void applyView(const QByteArray& json, const raft::Cluster& cluster, ViewState& 
         open += panels.panel(name.toString() + QStringLiteral("Panel"));
     // While the Inspector was a panel, Ask had no place in the column.
     if (shown.contains(QStringLiteral("inspector")))
-        open += panels.panel(QStringLiteral("questionsPanel"));
+        open += {panels.panel(QStringLiteral("questionsPanel")), panels.panel(QStringLiteral("whyPanel"))};
+    // In 1.1, the events were a part of Why.
+    if (shown.contains(QStringLiteral("why")))
+        open += panels.panel(QStringLiteral("eventsPanel"));
     panels.setOpenPanels(open);
 }
 

@@ -26,6 +26,8 @@ struct PanelInfo {
     /// Whether the panel is open only while it is needed. It is closed in the default layout, and opens beside the
     /// stage however small the window is.
     bool isTemporary = false;
+    /// Whether its tab has a button that closes it. A run's file says nothing about such a panel.
+    bool isOptional = false;
 };
 
 /// A panel's content and name; PanelArea decides where it goes. A disabled panel has nothing to show and is not

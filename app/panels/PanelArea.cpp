@@ -24,7 +24,7 @@ namespace raftarium {
 
 static constexpr double kRadius = 9;
 /// The height of the sentence under the stage, at a text scale of 1.
-static constexpr double kSentenceHeight = 42;
+static constexpr double kSentenceHeight = 60;
 /// The same in a small window.
 static constexpr double kSentenceSmall = 39;
 /// The font size of the presenter's notes at a text scale of 1: large enough to read while standing at a laptop.
@@ -57,6 +57,7 @@ PanelArea::PanelArea(QWidget* stage, QWidget* sentence, QWidget* foot, const Vie
                 front_ = panel;
             if (card == above_)
                 frontAbove_ = panel;
+            offerClosing();
             emit changed();
         });
         connect(card, &Card::closeWanted, this, [this, card] {
@@ -64,7 +65,7 @@ PanelArea::PanelArea(QWidget* stage, QWidget* sentence, QWidget* foot, const Vie
                 toggleBig(big_);
                 return;
             }
-            const QList<Panel*> all = card->panels();
+            const QList<Panel*> all = card == lower_ ? QList<Panel*>{card->current()} : card->panels();
             for (Panel* panel : all)
                 setOpen(panel, false);
         });
@@ -100,6 +101,14 @@ Panel* PanelArea::panel(const QString& name) const {
 
 bool PanelArea::isOffered(const Panel* panel) const {
     return panel->isEnabled() && (panel != panels_.constFirst() || !view_.options().hasRows());
+}
+
+bool PanelArea::lacksPanel() const {
+    return std::ranges::any_of(closed_, [this](const Panel* each) {
+        const PanelInfo& info = each->info();
+        return info.home == PanelHome::column && isOffered(each) && !info.isOptional &&
+               (!info.isTemporary || each == lesson_ || info.number == 0);
+    });
 }
 
 void PanelArea::setServerCount(std::size_t servers) {
@@ -270,7 +279,7 @@ void PanelArea::toggleBig(Panel* panel) {
 void PanelArea::setOpenPanels(const QList<Panel*>& open) {
     big_ = nullptr;
     for (Panel* panel : panels_) {
-        if (panel->info().isTemporary || panel->info().home == PanelHome::window)
+        if (panel->info().isTemporary || panel->info().isOptional || panel->info().home == PanelHome::window)
             continue;
         const bool isOpen = open.contains(panel);
         // In a window of the usual size, a panel that belongs above the strip was closed for lack of room.
@@ -337,10 +346,13 @@ void PanelArea::setReplacement(QWidget* widget) {
     rearrange();
 }
 
-/// In a tall window the logs have a card above the others, unless the stage is there or a lesson needs the room.
+/// The logs have a card above the others, unless the stage is there or a lesson needs the room. A low window has room
+/// for that only with a few servers.
 bool PanelArea::hasLogsAbove() const {
     constexpr int kTall = 860;
-    return !big_ && !lesson_ && window()->height() >= kTall * view_.options().textScale;
+    constexpr std::size_t kFewServers = 5;
+    const bool isTall = window()->height() >= kTall * view_.options().textScale;
+    return !big_ && !lesson_ && (isTall || (servers_ <= kFewServers && !temporaryPanel()));
 }
 
 void PanelArea::fillCards() {
@@ -374,9 +386,18 @@ void PanelArea::fillCards() {
             card->setPanels(kept, kept.value(0));
     }
     upper_->setPanels(first, first.value(0));
-    lower_->setPanels(column, column.contains(front_) ? front_ : column.value(0));
+    Panel* usual = column.contains(usualFront_) && !temporaryPanel() ? usualFront_ : column.value(0);
+    lower_->setPanels(column, column.contains(front_) ? front_ : usual);
     above_->setPanels(above, above.contains(frontAbove_) ? frontAbove_ : above.value(0));
     bigCard_->setPanels(big, big.value(0));
+    offerClosing();
+}
+
+/// The usual tabs have no such button: a newcomer would not find the way back.
+void PanelArea::offerClosing() {
+    const Panel* front = lower_->current();
+    upper_->setClosable(false);
+    lower_->setClosable(isSmall() || (front && (front->info().isOptional || front->info().isTemporary)));
 }
 
 void PanelArea::rearrange() {
@@ -458,12 +479,12 @@ void PanelArea::place(const Arrangement& places) {
 
 void PanelArea::resetLayout() {
     // The layout does not decide whether a temporary panel is open.
-    closed_.removeIf([](const Panel* panel) { return !panel->info().isTemporary; });
+    closed_.removeIf([](const Panel* panel) { return !panel->info().isTemporary && !panel->info().isOptional; });
     beside_ = nullptr;
     big_ = nullptr;
     columnWidth_ = 0;
     upperShare_ = 0;
-    front_ = temporaryPanel() ? temporaryPanel() : panels_.value(1);
+    front_ = temporaryPanel() ? temporaryPanel() : usualFront_;
     frontAbove_ = nullptr;
     for (Panel* panel : panels_) {
         if (panel->isWindow())
@@ -478,7 +499,8 @@ QByteArray PanelArea::layoutState() const {
         if (panel->info().home != PanelHome::window)
             closed.append(panel->info().name);
     }
-    const QJsonObject json{{QStringLiteral("closed"), closed},
+    const QJsonObject json{{QStringLiteral("version"), 2},
+                           {QStringLiteral("closed"), closed},
                            {QStringLiteral("front"), front_ ? front_->info().name : QString()},
                            {QStringLiteral("beside"), beside_ ? beside_->info().name : QString()},
                            {QStringLiteral("column"), columnWidth_},
@@ -496,6 +518,13 @@ void PanelArea::restoreLayout(const QByteArray& state) {
         if (Panel* each = panel(name.toString());
             each && each->info().name == name.toString() && !each->info().isTemporary && !closed_.contains(each))
             closed_.append(each);
+    }
+    // The first layouts had the events in the usual panel, and whoever closed that one wanted no column.
+    if (!json.object().contains(QStringLiteral("version")) && closed_.contains(usualFront_)) {
+        for (Panel* each : panels_.mid(1, panels_.indexOf(usualFront_) - 1)) {
+            if (!closed_.contains(each))
+                closed_.append(each);
+        }
     }
     if (Panel* front = panel(json[QStringLiteral("front")].toString()))
         front_ = front;

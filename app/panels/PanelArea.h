@@ -30,6 +30,10 @@ public:
     /// Adds a panel after the existing ones.
     Panel* addPanel(PanelInfo info, QWidget* content);
     [[nodiscard]] const QList<Panel*>& panels() const { return panels_; }
+    /// The panel that is in front until the user chooses another one.
+    void setUsualFront(Panel* panel) { usualFront_ = panel; }
+    /// Whether the user has closed a panel that is normally in the column, and needs a way to get it back.
+    [[nodiscard]] bool lacksPanel() const;
     /// Names a part of a panel, for keys, files and lessons. `show` brings it to the front within its panel.
     void addPart(const QString& name, Panel* panel, const std::function<void()>& show) { parts_[name] = {panel, show}; }
     /// Whether a panel has something to show. The first one, the table of logs, has nothing beside rows.
@@ -111,6 +115,7 @@ private:
     void setRoom(Room room);
     [[nodiscard]] bool hasLogsAbove() const;
     void fillCards();
+    void offerClosing();
     void place(const Arrangement& places);
     void openWindow(Panel* panel);
     static void removeKeys(Panel* panel);
@@ -137,6 +142,7 @@ private:
     QList<Panel*> closed_;
     /// The panel in front on the lower card.
     Panel* front_ = nullptr;
+    Panel* usualFront_ = nullptr;
     /// The panel in front on the card above the strip.
     Panel* frontAbove_ = nullptr;
     /// The one panel that the user opened beside the stage in a small window; without one, the temporary panel is shown

@@ -54,6 +54,9 @@ public:
     Setting<bool> showKeys{store_, "view/showKeys"};
     Setting<bool> evenTime{store_, "view/evenTime"};
     Setting<bool> skipIdle{store_, "playback/skipIdle", true};
+    /// How many servers the last free cluster had, and which of the first things to try are done.
+    Setting<uint> servers{store_, "start/servers"};
+    Setting<uint> triesDone{store_, "start/tries"};
     /// Whether presentations show the logs too.
     Setting<bool> presentsLogs{store_, "presentation/logs"};
 
@@ -75,7 +78,7 @@ public:
     /// Where a shipped lecture was left, as JSON; empty if none is open.
     Setting<QByteArray> lecturePlace{store_, "lecture/place"};
 
-    /// The id of the place in the paper that was open last, and whether the first page was left on the paper.
+    /// The id of the place in the paper that was open last, and whether the library was left on the paper.
     Setting<QString> paperPlace{store_, "paper/place"};
     Setting<bool> readsPaper{store_, "paper/open"};
 

@@ -93,7 +93,6 @@ static QString styleSheet(const scene::Theme& theme, double scale) {
     put("@closed", QLatin1String(isHighContrast(theme) ? "dashed" : "solid"));
     const auto pixels = [scale](double size) { return QStringLiteral("%1px").arg(std::lround(size * scale)); };
     put("@clockText", pixels(19));
-    put("@nameText", pixels(24));
     put("@largeText", pixels(15));
     put("@lessonText", pixels(14));
     put("@chipText", pixels(12.5));

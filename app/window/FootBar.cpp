@@ -14,18 +14,14 @@ namespace raftarium {
 PanelNames::PanelNames(QWidget* parent)
     : QWidget(parent)
     , row_(makeRow(this, {}, 2))
-    , list_(named("panelList", new QToolButton))
-    , divider_(named("divider", new QFrame)) {
+    , list_(named("panelList", new QToolButton)) {
     setObjectName(QStringLiteral("panelNames"));
     list_->setText(tr("Panels"));
     list_->setPopupMode(QToolButton::InstantPopup);
     list_->setFocusPolicy(Qt::TabFocus);
     list_->setMenu(new QMenu(list_));
-    divider_->setFixedWidth(1);
-    row_->addWidget(divider_);
-    row_->addSpacing(8);
-    row_->addWidget(list_);
     row_->addStretch(1);
+    row_->addWidget(list_);
 }
 
 void PanelNames::follow(PanelArea& panels) {
@@ -42,7 +38,7 @@ void PanelNames::follow(PanelArea& panels) {
             name->setToolTip(tr("Ctrl+%1; Ctrl+Shift+%1 or a double click for the main area").arg(number));
         name->installEventFilter(this);
         connect(name, &QToolButton::clicked, this, [this, panel] { panels_->toggle(panel); });
-        row_->insertWidget(row_->indexOf(list_), name);
+        row_->addWidget(name);
         names_.emplace_back(name, panel);
     }
     connect(&panels, &PanelArea::changed, this, &PanelNames::refresh);
@@ -62,9 +58,10 @@ bool PanelNames::eventFilter(QObject* watched, QEvent* event) {
 void PanelNames::refresh() {
     const bool showsAll = panels_->room() < Room::usual;
     for (const auto& [name, panel] : names_) {
-        const bool isOpen = showsAll ? panel->isVisible() : panels_->isOpen(panel);
-        name->setChecked(showsAll && isOpen);
-        name->setProperty("listed", panels_->isOffered(panel) && (showsAll || !isOpen));
+        const PanelInfo& info = panel->info();
+        const bool isListed = showsAll ? !info.isOptional : info.home == PanelHome::aboveStrip;
+        name->setChecked(panel->isVisible());
+        name->setProperty("listed", panels_->isOffered(panel) && isListed);
     }
     showWhatFits();
 }
@@ -72,14 +69,13 @@ void PanelNames::refresh() {
 void PanelNames::showWhatFits() {
     if (!panels_)
         return;
-    int wanted = 0;
+    int wanted = panels_->lacksPanel() ? list_->sizeHint().width() : 0;
     for (const auto& [name, panel] : names_)
         wanted += name->property("listed").toBool() ? name->sizeHint().width() + row_->spacing() : 0;
     const bool fits = panels_->room() > Room::tight && wanted <= width();
     for (const auto& [name, panel] : names_)
         name->setVisible(fits && name->property("listed").toBool());
-    list_->setVisible(!fits && wanted > 0);
-    divider_->setVisible(wanted > 0 && panels_->room() > Room::tight);
+    list_->setVisible(!fits || panels_->lacksPanel());
 }
 
 QSize PanelNames::minimumSizeHint() const { return list_->sizeHint(); }

@@ -11,15 +11,14 @@
 #include <vector>
 
 class QGridLayout;
-class QFrame;
 class QHBoxLayout;
 class QToolButton;
 
 /// The window's footer.
 namespace raftarium {
 
-/// The names of the closed panels, or of all panels if space is short. A click opens or closes a panel; a double click
-/// moves it to the main area. If even the names don't fit, a button lists them.
+/// Toggles for the panels that are not in the column, or for all of them in a small window. A double click moves a
+/// panel to the main area. A button lists all panels if the names don't fit, or if one of the column is closed.
 class PanelNames : public QWidget {
     Q_OBJECT
 
@@ -42,8 +41,6 @@ private:
     QHBoxLayout* row_;
     std::vector<std::pair<QToolButton*, Panel*>> names_;
     QToolButton* list_;
-    /// Between the clock and the first name.
-    QFrame* divider_;
 };
 
 /// The timeline strip, the playback buttons, and the names of panels, in two rows or in one.

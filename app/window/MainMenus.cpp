@@ -67,6 +67,7 @@ void MainMenus::makeKeys() {
                       [this] { window_.stages().stageInUse().chooseNext(scene::Subject::message, 1); });
     commands_.listKey(servers, tr("Up  Down"), tr("Select the previous or the next one"));
     commands_.listKey(servers, tr(",  ."), tr("In the logs: select the previous or the next entry"));
+    commands_.listKey(servers, tr("Tab"), tr("Open the card of the selection"));
     commands_.listKey(servers, tr("Enter  Menu"), tr("Open the menu of the selection"));
     const QString cluster = tr("Cluster");
     commands_.listKey(cluster, tr("Shift+drag"), tr("Draw a partition across the stage"));
@@ -92,12 +93,8 @@ void MainMenus::makeKeys() {
 void MainMenus::findInEvents() {
     if (window_.projector())
         return window_.projector()->toggle(panelId::kEvents, false);
-    panels_.bringUp(panelId::kWhy);
-    auto& events = window_.part<EventsPanel>();
-    // In a flat panel, the fields of the selection have taken the place of the events.
-    if (events.isHidden())
-        view_.select(std::nullopt);
-    events.find().open();
+    panels_.bringUp(panelId::kEvents);
+    window_.part<EventsPanel>().openSearch();
 }
 
 void MainMenus::makeFileMenu() {
@@ -232,7 +229,7 @@ void MainMenus::makeViewMenu() {
     };
     addSwitch("hideHeartbeats", tr("Hide heartbeats"), &scene::ViewOptions::hideHeartbeats,
               &ViewState::setHideHeartbeats);
-    addSwitch("showKeys", tr("Show keys and values on the stage"), &scene::ViewOptions::showKeys,
+    addSwitch("showKeys", tr("Show several keys of each server"), &scene::ViewOptions::showKeys,
               &ViewState::setShowKeys);
     QAction* evenTime = addSwitch("evenTime", tr("Timeline shows time, not lines"), &scene::ViewOptions::evenTime,
                                   &ViewState::setEvenTime);

@@ -13,6 +13,7 @@
 #include "app/window/StageControl.h"
 #include "app/window/TopTools.h"
 #include "app/window/WindowPanels.h"
+#include "app/window/start/FreeCluster.h"
 #include "widgets/controls/DialogBehaviour.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/lessons/LectureNotices.h"
@@ -151,7 +152,9 @@ void MainWindow::showTitle() {
     QString words = guide ? QString::fromStdString(guide->stops().back().lesson->lesson.title) : work_.document.title();
     if (const raft::Example* example = work_.lecturePlayer.shown())
         words = QString::fromStdString(example->title);
-    if (words.isEmpty())
+    if (words.isEmpty() && configuration.seed == 0)
+        words = tr("%n servers", nullptr, servers);
+    else if (words.isEmpty())
         words = clauses({tr("%n servers", nullptr, servers), tr("seed %1").arg(configuration.seed)});
     if (work_.session.branches().size() > 1)
         words += QStringLiteral(" · ") + branchWords(work_.session.timeline(), work_.session.timeline().branch());
@@ -177,6 +180,8 @@ void MainWindow::remember() const {
     Settings settings;
     settings.keepPlace(*this);
     settings.layout.set(panels_->layoutState());
+    if (isFreeCluster(work_))
+        settings.servers.set(static_cast<uint>(work_.session.timeline().configuration().servers.size()));
     settings.setTheme(work_.appearance.choice());
     settings.setTextScale(work_.view.wantedTextScale());
     settings.hideHeartbeats.set(work_.view.options().hideHeartbeats);
@@ -192,9 +197,27 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 
 void MainWindow::showEvent(QShowEvent* event) {
     QMainWindow::showEvent(event);
+    work_.player.release(this);
     // Only now is the size of the window frame known.
     if (std::exchange(isRestored_, false))
         QTimer::singleShot(0, this, [this] { keepOnScreen(*this); });
+}
+
+/// A run that nobody can see waits. A class can still see it, and servers with their own clock do not wait.
+void MainWindow::hideEvent(QHideEvent* event) {
+    QMainWindow::hideEvent(event);
+    if (event->spontaneous() && !presenting_.presentation() && !work_.session.live())
+        work_.player.hold(this);
+}
+
+void MainWindow::playFreeCluster() {
+    const std::size_t servers = Settings().servers();
+    const raft::ClusterConfiguration& usual = work_.session.timeline().configuration();
+    if (servers > 0 && servers <= raft::kMaximumServers && servers != usual.servers.size())
+        work_.document.begin(raft::ClusterConfiguration::ofSize(servers, usual.seed));
+    if (Panel* start = panels_->panel(panelId::kStart); panels_->room() >= Room::usual && panels_->isOpen(start))
+        panels_->bringUp(start);
+    work_.player.play();
 }
 
 /// Wherever the focus is, an Enter that nothing else handles goes to the lesson, or to the next wrong step.

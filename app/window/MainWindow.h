@@ -68,12 +68,15 @@ public:
     void restore();
     /// Saves them for the next window.
     void remember() const;
+    /// What the program does when it is given nothing to open: it plays as many servers as last time, beside Start.
+    void playFreeCluster();
 
 protected:
     void closeEvent(QCloseEvent* event) override;
     void dragEnterEvent(QDragEnterEvent* event) override;
     void dropEvent(QDropEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 

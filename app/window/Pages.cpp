@@ -13,7 +13,6 @@
 #include "widgets/shipped/ShippedLibrary.h"
 
 #include <QPushButton>
-#include <QRandomGenerator>
 
 namespace raftarium {
 
@@ -28,12 +27,7 @@ Pages::Pages(MainWindow& window) : WindowPart(window), reading_(new ReadingBar(w
     connect(&files_, &FileCommands::logsWanted, this, [this] { openBoard(); });
     connect(&menus_, &ActionMenus::logsSearchWanted, this, [this] { openBoard().takePresentLogs(); });
     connect(&session_, &Session::runReplaced, this, [this] { window_.stage().setFocus(); });
-    connect(welcome_, &WelcomePage::closed, this, [this] {
-        window_.stage().setFocus();
-        // The program started with this page, and the cluster has waited for it to close.
-        if (session_.events() == 0 && work_.document.title().isEmpty() && !work_.lecturePlayer.shown())
-            player_.play();
-    });
+    connect(welcome_, &WelcomePage::closed, this, [this] { window_.stage().setFocus(); });
     // This page appears by itself whenever a lesson for beginners is open.
     auto* page = new IntroductionPage(lessons_, session_, player_, view_, work_.frames, &window);
     page->installEventFilter(this);
@@ -48,13 +42,6 @@ Pages::Pages(MainWindow& window) : WindowPart(window), reading_(new ReadingBar(w
 WelcomePage* Pages::makeWelcome(QWidget& place) {
     auto* page = new WelcomePage(view_, &place);
     connect(&session_, &Session::runReplaced, page, &QWidget::hide);
-    connect(page, &WelcomePage::playWanted, this, [this] {
-        files_.confirmUnsaved([this] {
-            work_.document.begin(
-                raft::ClusterConfiguration::ofSize(5, QRandomGenerator::global()->bounded(1, 100'000)));
-            player_.play();
-        });
-    });
     connect(page, &WelcomePage::boardWanted, &files_, &FileCommands::logsWanted);
     connect(page, &WelcomePage::practiceWanted, this, [this] { practise(); });
     connect(page, &WelcomePage::worksheetWanted, this, &Pages::askWorksheet);
@@ -116,7 +103,12 @@ void Pages::showWhatWasCovered() {
         window_.stage().setFocus();
 }
 
-bool Pages::eventFilter(QObject* /*watched*/, QEvent* event) {
+bool Pages::eventFilter(QObject* watched, QEvent* event) {
+    // The run waits while the library covers it, unless a class is watching.
+    if (watched == welcome_ && event->type() == QEvent::Show && !window_.presenting().presentation())
+        player_.hold(welcome_);
+    if (watched == welcome_ && event->type() == QEvent::Hide)
+        player_.release(welcome_);
     if (event->type() == QEvent::Show || event->type() == QEvent::Hide)
         commands_.setRunShown(
             std::ranges::all_of(window_.findChildren<CoveringPage*>(Qt::FindDirectChildrenOnly), &QWidget::isHidden));

@@ -11,7 +11,7 @@ class BoardPage;
 class PracticePage;
 class ReadingBar;
 
-/// The first page, the introduction, the board and the exercises. The last two are made when they are first needed.
+/// The library, the introduction, the board and the exercises. The last two are made when they are first needed.
 class Pages : public WindowPart {
     Q_OBJECT
 

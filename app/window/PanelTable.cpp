@@ -6,6 +6,7 @@
 #include "app/window/Pages.h"
 #include "app/window/StageControl.h"
 #include "app/window/TopTools.h"
+#include "app/window/start/StartPanel.h"
 #include "raftcore/simulation/actions/GuestActions.h"
 #include "widgets/charts/ChartsView.h"
 #include "widgets/controls/Handlers.h"
@@ -98,32 +99,19 @@ QWidget* makeInspector(const PanelHost& host) {
 QWidget* makeEvents(const PanelHost& host) {
     auto* events = new EventsPanel(host.work.session, host.work.player, host.work.book, host.view);
     leadingToEvents(host, &events->list());
+    leadingToEvents(host, &events->steps());
     return events;
 }
 
-QWidget* joinWhy(const PanelHost& host, const QList<QWidget*>& views) {
-    auto* all = new QWidget;
-    auto* column = makeColumn(all, {}, 0);
-    for (QWidget* each : views)
-        column->addWidget(each, each == views.constLast() ? 2 : 3);
-    auto* inspector = all->findChild<Inspector*>();
-    inspector->setAttribute(Qt::WA_StyledBackground);
-    const auto showFields = [host, all, column, inspector, events = views.constLast()] {
-        const bool hasFields = host.view.selected() && host.view.selected()->subject != scene::Subject::answer;
-        // Below the stage, three parts above each other would get one line each.
-        const bool isFlat = hasFields && all->width() > 2 * all->height();
-        column->setDirection(isFlat ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-        events->setVisible(!isFlat);
-        inspector->setVisible(hasFields);
-    };
-    new EventHandler(*inspector, *all, QEvent::Resize, [showFields](QEvent& /*event*/) {
-        showFields();
-        return false;
-    });
-    QObject::connect(&host.view, &ViewState::selectionChanged, inspector, showFields);
-    showFields();
-    all->findChild<WhyPanel*>()->setSentenceShownElsewhere(host.window.sentence());
-    return all;
+QWidget* makeStart(const PanelHost& host) {
+    auto* start = new StartPanel(host.work);
+    QObject::connect(start, &StartPanel::introductionWanted, &host.window.learning(),
+                     &LessonCommands::openIntroduction);
+    QObject::connect(start, &StartPanel::paperWanted, [host] { host.window.welcome().openPaper(); });
+    QObject::connect(start, &StartPanel::lecturesWanted, [host] { host.window.welcome().openLectures(); });
+    QObject::connect(start, &StartPanel::lessonWanted, &host.window.learning(), &LessonCommands::open);
+    QObject::connect(start, &StartPanel::fileWanted, &host.window.files(), &FileCommands::open);
+    return start;
 }
 
 QWidget* makeRules(const PanelHost& host) {
@@ -262,11 +250,16 @@ constexpr PanelKind asTemporary(PanelKind kind) {
     return kind;
 }
 
+constexpr PanelKind asOptional(PanelKind kind) {
+    kind.isOptional = true;
+    return kind;
+}
+
 constexpr PanelKind kPanelTable[]{
     {panelId::kLogs, QT_TRANSLATE_NOOP("Panels", "Logs"), 1, makeLogs},
-    {.id = panelId::kWhy, .title = QT_TRANSLATE_NOOP("Panels", "Why"), .key = 2, .make = makeWhy, .join = joinWhy},
-    asPart({panelId::kInspector, QT_TRANSLATE_NOOP("Panels", "The fields of the selection"), 3, makeInspector}),
-    asPart({panelId::kEvents, "", 0, makeEvents}),
+    asOptional({panelId::kStart, QT_TRANSLATE_NOOP("Panels", "Start"), 0, makeStart}),
+    {panelId::kEvents, QT_TRANSLATE_NOOP("Panels", "Events"), 0, makeEvents},
+    {panelId::kWhy, QT_TRANSLATE_NOOP("Panels", "Why"), 2, makeWhy},
     {.id = panelId::kRules,
      .title = QT_TRANSLATE_NOOP("Panels", "Rules"),
      .key = 4,
@@ -275,6 +268,7 @@ constexpr PanelKind kPanelTable[]{
     asPart({panelId::kBreak, "", 0, makeBreak}),
     asPart({panelId::kSafety, QT_TRANSLATE_NOOP("Panels", "Rules: Safety"), 5, makeSafety}),
     {panelId::kQuestions, QT_TRANSLATE_NOOP("Panels", "Ask"), 0, makeAsk},
+    asOptional({panelId::kInspector, QT_TRANSLATE_NOOP("Panels", "Fields"), 3, makeInspector}),
     asTemporary({panelId::kLesson, QT_TRANSLATE_NOOP("Panels", "Lesson"), 6, makeLesson}),
     asTemporary({panelId::kLecture, QT_TRANSLATE_NOOP("Panels", "Lecture"), 0, makeLecture}),
     asTemporary({panelId::kLines, QT_TRANSLATE_NOOP("Panels", "Your log"), 0, makeLines}),

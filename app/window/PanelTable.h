@@ -11,6 +11,7 @@ namespace raftarium {
 /// The names of panels and their parts. Files and settings hold them.
 namespace panelId {
 inline constexpr QLatin1String kLogs("logsPanel");
+inline constexpr QLatin1String kStart("startPanel");
 inline constexpr QLatin1String kWhy("whyPanel");
 inline constexpr QLatin1String kInspector("inspectorPanel");
 inline constexpr QLatin1String kEvents("eventsPanel");
@@ -45,6 +46,7 @@ struct PanelKind {
     PanelHome home = PanelHome::column;
     /// As in `PanelInfo`.
     bool isTemporary = false;
+    bool isOptional = false;
     /// Whether the window shows it as a part of the panel before it.
     bool isPart = false;
     /// For a panel with parts: puts its own view and theirs together.

@@ -72,7 +72,7 @@ void ProjectorPanels::toggle(const QString& name, bool isBig) {
     const bool isWide = isBig || name == panelId::kLogs || kind.home == PanelHome::aboveStrip;
     presentation_.setPanel(panel, isWide ? ProjectorPlace::instead : ProjectorPlace::beside);
     if (auto* events = qobject_cast<EventsPanel*>(panel))
-        events->find().open();
+        events->openSearch();
 }
 
 /// The presenter gets an answer even while a question is open.
@@ -100,6 +100,7 @@ void ProjectorPanels::followComparison() {
     for (const std::size_t side : {0U, 1U}) {
         connect(&both->stage(side), &StageView::detailsWanted, &presentation_.menus(), &ActionMenus::detailsWanted);
         connect(&both->stage(side), &StageView::menuWanted, &presentation_.menus(), &ActionMenus::popup);
+        both->stage(side).setHasCards(false);
     }
     connect(both, &ComparisonView::nextWanted, this, [this] { work_.session.seekNextDifference(); });
     new EventHandler(*both, *both, QEvent::HideToParent, [this](QEvent& /*event*/) {

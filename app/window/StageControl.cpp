@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/StageControl.h"
 
+#include "app/window/PanelTable.h"
+#include "app/window/start/FreeCluster.h"
+#include "app/window/start/SizeControl.h"
 #include "raftcore/trace/Trace.h"
+#include "widgets/actions/CommandField.h"
 #include "widgets/controls/Keyboard.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/lessons/TextSlideView.h"
@@ -16,6 +20,17 @@ namespace raftarium {
 
 StageControl::StageControl(MainWindow& window, StageView& stage) : WindowPart(window), stage_(stage) {
     connectStage(stage);
+    connect(new SizeControl(work_, stage), &SizeControl::clusterWanted, this,
+            [this](const raft::ClusterConfiguration& configuration) {
+                files_.confirmUnsaved([this, configuration] {
+                    work_.document.begin(configuration);
+                    player_.play();
+                });
+            });
+    connect(&panels_, &PanelArea::changed, this, [this] {
+        const Panel* logs = panels_.panel(panelId::kLogs);
+        stage_.setShowsCommitted(!logs || !logs->isVisibleTo(&panels_) || !isFreeCluster(work_));
+    });
     auto* slide = new TextSlideView(view_, &stage);
     const auto showSlide = [this, slide] { slide->setSlide(work_.lecturePlayer.slide()); };
     connect(&work_.lecturePlayer, &LecturePlayer::screenChanged, slide, showSlide);
@@ -68,6 +83,9 @@ bool StageControl::eventFilter(QObject* /*watched*/, QEvent* event) {
 void StageControl::connectStage(StageView& stage) {
     stage.installEventFilter(this);
     connect(&stage, &StageView::menuWanted, &menus_, &ActionMenus::popup);
+    connect(&stage, &StageView::moreWanted, &menus_, &ActionMenus::popupMore);
+    connect(&stage, &StageView::sendWanted, this,
+            [this](raft::ServerId server) { window_.part<CommandField>().submit(server); });
     connect(&stage, &StageView::detailsWanted, &menus_, &ActionMenus::detailsWanted);
     connect(&stage, &StageView::partitioningChanged, this, &StageControl::partitioningChanged);
     connect(&stage, &StageView::statusMessage, this, &StageControl::showMessage);

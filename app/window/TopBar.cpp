@@ -45,6 +45,7 @@ TopBar::TopBar(QMenuBar* menus, const QList<QAction*>& tools, QWidget* command, 
     setTools(tools, true);
     for (QAction* action : rightActions) {
         rightButtons_.append(addButton(action, true));
+        rightButtons_.constLast()->setProperty("link", action == rightActions.constLast());
         row_->addWidget(rightButtons_.constLast());
     }
 }
@@ -89,7 +90,7 @@ QToolButton* TopBar::addButton(QAction* action, bool isQuiet) {
 void TopBar::setRoom(Room room, double textScale) {
     room_ = room;
     for (qsizetype i = 0; i < rightButtons_.size(); ++i)
-        rightButtons_[i]->setVisible(room > Room::tight || i < 2);
+        rightButtons_[i]->setVisible(room > Room::tight || i < 2 || i + 1 == rightButtons_.size());
     const double height = room >= Room::usual ? 48 : room == Room::small ? 44 : 42;
     setFixedHeight(static_cast<int>(std::lround(height * textScale)));
     fit();
@@ -147,6 +148,10 @@ void TopBar::fit() {
     for (QToolButton* button : ownTools_)
         button->setVisible(button->isEnabled());
     for (qsizetype i = 1; i < texts.size() && !ownTools_.isEmpty(); ++i)
+        usualTexts[i] = texts[i] = rightButtons_[i]->defaultAction()->iconText();
+    // Longer languages shorten the buttons in the middle, whose meaning is easiest to guess, before they lose the
+    // menus.
+    for (qsizetype i = texts.size() - 1; i-- > 1 && wantedWidth(true, tools, usualTexts) > width();)
         usualTexts[i] = texts[i] = rightButtons_[i]->defaultAction()->iconText();
     const bool withMenus = room_ >= Room::usual && wantedWidth(true, tools, usualTexts) <= width();
     for (QToolButton* button : ownTools_) {

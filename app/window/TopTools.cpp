@@ -46,11 +46,13 @@ TopTools::TopTools(MainWindow& window) : WindowPart(window), command_(new Comman
     connect(command_, &CommandField::answered, &window.stages(), &StageControl::showMessage);
     QAction* legend =
         commands_.command(tr("Window"), tr("Legend"), {Qt::Key_Question}, [this] { window_.stages().showLegend(); });
-    legend->setText(tr("? legend"));
     legend->setIconText(QStringLiteral("?"));
-    auto* present = new QAction(tr("F5 present"), this);
+    auto* library = named("library", new QAction(tr("Library"), this));
+    library->setToolTip(tr("The paper, lessons, lectures and scenarios"));
+    connect(library, &QAction::triggered, &files_, &FileCommands::welcomeWanted);
+    auto* present = new QAction(tr("Present"), this);
     present->setIconText(keyName(Qt::Key_F5));
-    present->setToolTip(tr("Show the stage to an audience"));
+    present->setToolTip(tr("Show the stage to an audience (F5)"));
     connect(present, &QAction::triggered, &window_.presenting(), &PresentationCommands::togglePresentation);
     layout_ = named("rows", commands_.command(tr("Window"), tr("Rows instead of the ring"), {Qt::Key_Y},
                                               [this] { view_.setLayout(scene::otherLayout(view_.options().layout)); }));
@@ -59,7 +61,7 @@ TopTools::TopTools(MainWindow& window) : WindowPart(window), command_(new Comman
     connect(switchLayout, &QAction::triggered, layout_, &QAction::trigger);
     safe_ = named("safe", new QAction(this));
     connect(safe_, &QAction::triggered, this, &TopTools::showVerdict);
-    top_ = new TopBar(window_.menuBar(), tools_, command_, {safe_, switchLayout, legend, present});
+    top_ = new TopBar(window_.menuBar(), tools_, command_, {safe_, switchLayout, legend, present, library});
     const auto nameLayout = [this, switchLayout] {
         const QString other = view_.options().layout == scene::Layout::rows ? tr("Ring") : tr("Rows");
         if (switchLayout->text() == other)
@@ -87,7 +89,7 @@ void TopTools::showVerdict() {
     window_.part<SafetyPanel>().showVerdict();
 }
 
-/// "✓ safe", or the property that is broken at the present moment.
+/// That safety holds, or the property that is broken at the present moment.
 void TopTools::showSafety() {
     const scene::SafetyState safety(session_.timeline());
     const std::vector<raft::Violation>& broken = safety.violations;
@@ -99,8 +101,8 @@ void TopTools::showSafety() {
         broken.empty() ? QString() : translatedTemplate(raft::propertyText(broken.front().property).title);
     const QString text = wrong > 0         ? tr("× %n wrong steps", nullptr, wrong)
                          : !broken.empty() ? QStringLiteral("× ") + title
-                         : isUnknown       ? tr("? safe")
-                                           : tr("✓ safe");
+                         : isUnknown       ? tr("? Safety unknown")
+                                           : tr("✓ Safety holds");
     if (safe_->text() == text)
         return;
     safe_->setText(text);

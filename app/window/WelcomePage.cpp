@@ -104,7 +104,8 @@ QWidget* WelcomePage::makeSide() {
     auto* place = named("welcomeSide", new QWidget);
     auto* column = new QVBoxLayout(place);
     column->setContentsMargins(14, 24, 14, 14);
-    auto* name = named("welcomeName", new QLabel(QStringLiteral("Raftarium")));
+    auto* back = named("leaveLibrary", new QPushButton(tr("‹ Back to the cluster")));
+    connect(back, &QPushButton::clicked, this, &WelcomePage::close);
     side_ = named("welcomeParts", new QListWidget);
     side_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     side_->setItemDelegate(new NotedRow(side_));
@@ -113,7 +114,7 @@ QWidget* WelcomePage::makeSide() {
     side_->installEventFilter(this);
     // Open something only by a click or Enter, not while the arrow keys move over the entry.
     connect(side_, &QListWidget::itemClicked, this, &WelcomePage::openSide);
-    column->addWidget(name);
+    column->addWidget(back);
     column->addWidget(side_, 1);
     // Whoever needs it may not be able to read the present language.
     QStringList names;
@@ -137,11 +138,7 @@ QWidget* WelcomePage::makeIntroduction() {
     auto* start = styled("primary", named("welcomeStart", new QPushButton(tr("Raft in five minutes"))));
     connect(start, &QPushButton::clicked, this, &WelcomePage::introductionWanted);
     row->addWidget(about, 1);
-    auto* play = named("welcomePlay", new QPushButton(tr("Play with a cluster")));
-    connect(play, &QPushButton::clicked, this, &WelcomePage::playWanted);
-    auto* buttons = makeColumn(nullptr, {}, 6);
-    addWidgets(*buttons, {start, play});
-    row->addLayout(buttons);
+    row->addWidget(start);
     return place;
 }
 
@@ -594,16 +591,19 @@ void WelcomePage::open() {
     search_->selectAll();
 }
 
-void WelcomePage::openLessons() {
-    key_ = kLessons;
+void WelcomePage::openCategory(const QString& key) {
+    key_ = key;
     search_->clear();
     open();
 }
 
-void WelcomePage::openScenarios() {
-    key_ = kAll;
-    search_->clear();
-    open();
+void WelcomePage::openLessons() { openCategory(kLessons); }
+void WelcomePage::openScenarios() { openCategory(kAll); }
+void WelcomePage::openLectures() { openCategory(kPlans); }
+
+void WelcomePage::openPaper() {
+    Settings().readsPaper.set(true);
+    openCategory({});
 }
 
 void WelcomePage::close() {
@@ -636,6 +636,15 @@ bool WelcomePage::eventFilter(QObject* watched, QEvent* event) {
         else
             openSide(row);
         return true;
+    }
+    if ((watched == list_ || watched == side_) && event->type() == QEvent::KeyPress) {
+        // A list would jump to the row that begins with the letter.
+        const auto* key = static_cast<QKeyEvent*>(event);
+        if (!key->text().isEmpty() && key->text().front().isLetterOrNumber()) {
+            search_->setFocus();
+            search_->insert(key->text());
+            return true;
+        }
     }
     if (watched == search_ && event->type() == QEvent::KeyPress) {
         // Up and Down move through the list even while the search has the focus.

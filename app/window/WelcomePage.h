@@ -19,7 +19,7 @@ class QMenu;
 class QPushButton;
 class QToolButton;
 
-/// The page that the program starts with.
+/// The library: the paper, lessons, lectures and scenarios.
 namespace raftarium {
 
 /// Something that can be opened: an entry of the library, or a lecture.
@@ -57,6 +57,9 @@ public:
     void open();
     void openLessons();
     void openScenarios();
+    void openLectures();
+    /// Shows the paper where it was left.
+    void openPaper();
     /// Shows the entry's section of the paper.
     void openPaperAt(const raft::LibraryEntry& place);
     /// Notes which entry of the library is open, so that the list comes back there.
@@ -66,8 +69,6 @@ public:
 
 signals:
     void introductionWanted();
-    /// The user wants a running cluster, without any question.
-    void playWanted();
     void newWanted();
     void boardWanted();
     void practiceWanted();
@@ -92,6 +93,7 @@ private:
     QWidget* makeIntroduction();
     QWidget* makeMiddle();
     QWidget* makeRight();
+    void openCategory(const QString& key);
     void addSide(const QString& text, const QString& key, const QString& note = {});
     void fillSide();
     void readLibrary();

@@ -4,6 +4,7 @@
 #include "app/commands/LiveCommands.h"
 #include "app/window/ProjectorPanels.h"
 #include "app/window/StageControl.h"
+#include "app/window/start/FreeCluster.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/jobs/LiveTest.h"
 #include "widgets/lessons/RulesTabs.h"
@@ -16,6 +17,12 @@ WindowPanels::WindowPanels(MainWindow& window) : WindowPart(window) {
         const auto end = std::find_if(first + 1, table.end(), [](const PanelKind& each) { return !each.isPart; });
         add({std::exchange(first, end), end});
     }
+    panels_.setUsualFront(panels_.panel(panelId::kWhy));
+    panels_.setOpen(panels_.panel(panelId::kInspector), false);
+    followFreeCluster(work_, *this, [this](bool isFree) {
+        panels_.panel(panelId::kStart)->setEnabled(isFree);
+        panels_.rearrange();
+    });
     connectLesson();
     connectTest();
     const auto offerLecture = [this] { offer(panelId::kLecture, work_.lecture.count() > 0); };
@@ -28,7 +35,7 @@ WindowPanels::WindowPanels(MainWindow& window) : WindowPart(window) {
     connect(&window.live(), &LiveCommands::toolsChanged, this, &WindowPanels::offerGuestPanels);
     connect(&menus_, &ActionMenus::detailsWanted, this, [this](const scene::Id& id) {
         view_.select(id);
-        panels_.bringUp(panelId::kWhy);
+        panels_.bringUp(panelId::kInspector);
     });
     connect(&menus_, &ActionMenus::asked, this, [this](const QString& answer) {
         panels_.bringUp(panelId::kWhy);
@@ -36,8 +43,9 @@ WindowPanels::WindowPanels(MainWindow& window) : WindowPart(window) {
     });
     connect(&menus_, &ActionMenus::timingWanted, this, [this] { panels_.bringUp(panelId::kTiming); });
     connect(&window.sentence(), &SentenceView::ruleWanted, this, [this] { panels_.bringUp(panelId::kWhy); });
-    connect(&session_, &Session::momentChanged, this,
-            [this] { panels_.setServerCount(session_.cluster().hosts().size()); });
+    const auto countServers = [this] { panels_.setServerCount(session_.cluster().hosts().size()); };
+    connect(&session_, &Session::momentChanged, this, countServers);
+    countServers();
 }
 
 void WindowPanels::add(std::span<const PanelKind> parts) {
@@ -46,8 +54,9 @@ void WindowPanels::add(std::span<const PanelKind> parts) {
     for (const PanelKind& each : parts)
         views += views_[each.id] = each.make(host);
     const PanelKind& kind = parts.front();
-    Panel* panel = panels_.addPanel({kind.id, panelText(kind.title), kind.home, kind.key, kind.isTemporary},
-                                    kind.join ? kind.join(host, views) : views.constFirst());
+    Panel* panel =
+        panels_.addPanel({kind.id, panelText(kind.title), kind.home, kind.key, kind.isTemporary, kind.isOptional},
+                         kind.join ? kind.join(host, views) : views.constFirst());
     for (std::size_t i = 0; i < parts.size(); ++i) {
         panels_.addPart(parts[i].id, panel, [panel, i] {
             if (auto* tabs = qobject_cast<RulesTabs*>(panel->content()))
@@ -80,7 +89,7 @@ void WindowPanels::toggle(const PanelKind& kind, bool isBig) {
         view_.setLayout(scene::Layout::ring);
     if (kind.id == panelId::kInspector && !view_.selected())
         window_.stages().showMessage(tr("Click a server, a message, a link or a log entry to see all its fields."));
-    if (needsRing || kind.id == panelId::kInspector)
+    if (needsRing)
         return isBig ? panels_.toggleBig(panel) : panels_.bringUp(panel);
     QWidget* part = views_[kind.id];
     const bool isOtherPart = panel->isVisible() && !part->isVisible();
@@ -90,7 +99,7 @@ void WindowPanels::toggle(const PanelKind& kind, bool isBig) {
     else if (!isOtherPart)
         panels_.toggle(panel);
     if (!isBig && panel->isVisible())
-        (kind.id == panelId::kWhy ? panel->content() : part)->setFocus(Qt::ShortcutFocusReason);
+        part->setFocus(Qt::ShortcutFocusReason);
 }
 
 void WindowPanels::followWork() {

@@ -45,10 +45,12 @@ bool takeCitingWord(std::string_view text, Reference& reference) {
         reference.begin = before.size() - word.size();
         return true;
     }
-    // The rules cite the dissertation as "D 6.2".
-    if (endsWithWord(before, "d")) {
+    // The rules cite the dissertation as "D 6.2", which readers see written out.
+    for (const std::string_view name : {"d", "dissertation", "博士论文"}) {
+        if (!endsWithWord(before, name))
+            continue;
         reference.publication = Publication::dissertation;
-        reference.begin = before.size() - 1;
+        reference.begin = before.size() - name.size();
         return true;
     }
     return reference.number.find('.') != std::string::npos;
@@ -109,7 +111,7 @@ std::vector<Reference> referencesIn(std::string_view text) {
     for (const auto& [name, publication] : kPublicationNames) {
         const std::size_t named = lower.find(name);
         for (Reference& reference : found) {
-            if (named < reference.begin || (named != std::string::npos && found.size() == 1))
+            if (named <= reference.begin || (named != std::string::npos && found.size() == 1))
                 reference.publication = publication;
         }
     }

@@ -17,6 +17,7 @@
 #include "widgets/text/TimeWords.h"
 
 #include <QLocale>
+#include <QScopedValueRollback>
 
 #include <algorithm>
 #include <set>
@@ -35,7 +36,8 @@ ActionMenus::ActionMenus(Session& session, Player& player, QWidget* parent, QWid
     , session_(session)
     , player_(player)
     , parent_(parent)
-    , prompts_(session, player, dialogs ? dialogs : parent) {}
+    , dialogs_(dialogs ? dialogs : parent)
+    , prompts_(session, player, dialogs_) {}
 
 QString ActionMenus::labelOf(const raft::Action& action) const {
     return QString::fromStdString(scene::orderWords(action, session_.cluster(), pictureWords()));
@@ -87,6 +89,11 @@ void ActionMenus::popup(const scene::Id& id, const QPoint& globalPlace) {
     menu->popup(globalPlace);
 }
 
+void ActionMenus::popupMore(const scene::Id& id, const QPoint& globalPlace) {
+    const QScopedValueRollback<bool> besideCard(isBesideCard_, true);
+    popup(id, globalPlace);
+}
+
 /// Adds questions about an object. Each answer refers to the current moment.
 void ActionMenus::addQuestions(QMenu& menu, const scene::Id& id) {
     const std::vector<scene::AnsweredQuestion> questions =
@@ -129,7 +136,8 @@ void ActionMenus::addSearches(QMenu& menu, const scene::Id& id) {
 }
 
 void ActionMenus::addDetails(QMenu& menu, const scene::Id& id) {
-    menu.addAction(tr("Show all fields"), this, [this, id] { emit detailsWanted(id); });
+    if (!isBesideCard_)
+        menu.addAction(tr("Show all fields"), this, [this, id] { emit detailsWanted(id); });
 }
 
 /// Adds questions about an entry and the event that wrote or committed it, then the actions on its server or on the
@@ -158,15 +166,18 @@ void ActionMenus::fillServer(QMenu& menu, raft::ServerId server) {
     const QString who = nameOf(session_.cluster(), server);
     const raft::Host& host = *session_.cluster().findHost(server);
     const raft::Action stop = scene::stopOrRestart(host);
-    add(menu, withKey(labelOf(stop), "S"), stop);
+    if (!isBesideCard_)
+        add(menu, withKey(labelOf(stop), "S"), stop);
     const raft::Action pause = scene::pauseOrResume(host);
     add(menu, labelOf(pause), pause);
     const bool leads = host.server.state().role == raft::Role::leader;
     add(menu, withKey(tr("Trigger election timeout"), "T"), raft::action::Timeout{server},
         leads ? tr("%1 leads: it has no election timer").arg(who) : QString());
     const raft::action::Partition alone{{{server}}};
-    add(menu, labelOf(alone), raft::refinedPartition(session_.cluster(), alone));
-    menu.addAction(tr("Submit a command to %1…").arg(who), this, [this, server] { emit submitWanted(server); });
+    if (!isBesideCard_) {
+        add(menu, labelOf(alone), raft::refinedPartition(session_.cluster(), alone));
+        menu.addAction(tr("Submit a command to %1…").arg(who), this, [this, server] { emit submitWanted(server); });
+    }
     addReads(*menu.addMenu(tr("Read from %1").arg(who)), host);
     menu.addSeparator();
     fillLeadership(*menu.addMenu(tr("Leadership")), host);
@@ -191,8 +202,12 @@ void ActionMenus::fillLeadership(QMenu& menu, const raft::Host& host) {
 void ActionMenus::fillFaults(QMenu& menu, const raft::Host& host) {
     const raft::ServerId server = host.id();
     const QString who = nameOf(session_.cluster(), server);
-    if (!host.stopped)
+    if (!host.stopped) {
+        addEntry(menu, tr("Stop %1 and lose its messages in flight").arg(who),
+                 session_.whyNot(raft::action::Stop{server}),
+                 [this, server] { session_.actAll(scene::stopLosingMessages(session_.cluster(), server)); });
         fillLosses(*menu.addMenu(tr("Stop %1 and lose written data").arg(who)), server);
+    }
     fillDisk(*menu.addMenu(tr("Disk")), server);
     fillClock(*menu.addMenu(tr("Clock")), server);
     addBlocks(*menu.addMenu(tr("Block messages from %1").arg(who)), server, 0);
@@ -311,9 +326,9 @@ void ActionMenus::fillLink(QMenu& menu, raft::ServerId low, raft::ServerId high)
     const raft::Cluster& cluster = session_.cluster();
     const int cuts = int{cluster.network().isCut(low, high)} + int{cluster.network().isCut(high, low)};
     const QString link = nameOf(cluster, low) + QStringLiteral("–") + nameOf(cluster, high);
-    if (cuts > 0)
+    if (cuts > 0 && !isBesideCard_)
         add(menu, withKey(tr("Heal %1 both ways").arg(link), "X"), raft::action::Heal{low, high, false});
-    if (cuts < 2)
+    if (cuts == 1 || (cuts == 0 && !isBesideCard_))
         add(menu, withKey(tr("Cut %1 both ways").arg(link), cuts == 0 ? "X" : ""), raft::action::Cut{low, high, false});
     menu.addSeparator();
     const auto direction = [&](raft::ServerId from, raft::ServerId to) {
@@ -407,8 +422,10 @@ void ActionMenus::fillMessage(QMenu& menu, std::uint64_t number) {
     choice.id = number;
     if (const raft::InFlight* flight = session_.cluster().findMessage(number))
         menu.addAction(titleOf(*flight->message))->setEnabled(false);
-    add(menu, tr("Deliver now"), raft::action::Deliver{choice});
-    add(menu, tr("Drop"), raft::action::Drop{choice});
+    if (!isBesideCard_) {
+        add(menu, tr("Deliver now"), raft::action::Deliver{choice});
+        add(menu, tr("Drop"), raft::action::Drop{choice});
+    }
     add(menu, tr("Duplicate"), raft::action::Duplicate{choice});
     QMenu* delay = menu.addMenu(tr("Delay by"));
     for (const raft::Time by : {5'000, 20'000, 50'000, 200'000, 1'000'000})

@@ -29,6 +29,8 @@ public:
     QMenu* menuFor(const scene::Id& id);
     /// Opens the menu of an object at a screen position.
     void popup(const scene::Id& id, const QPoint& globalPlace);
+    /// The same without what the object's card has.
+    void popupMore(const scene::Id& id, const QPoint& globalPlace);
     /// Adds the actions on the whole cluster to a menu.
     void fillCluster(QMenu& menu);
     /// Whether membership changes use joint consensus or one server at a time, if both are allowed.
@@ -95,6 +97,9 @@ private:
     Session& session_;
     Player& player_;
     QWidget* parent_;
+    QWidget* dialogs_;
+    /// True while a menu is made that goes with a card.
+    bool isBesideCard_ = false;
     ActionPrompts prompts_;
     /// By default one server at a time, like the simple actions in files.
     bool changesJointly_ = false;

@@ -47,14 +47,14 @@ CommandField::CommandField(Session& session, const ViewState& view, QWidget* par
         if (text().isEmpty())
             emit left();
     });
-    setToolTip(tr("set KEY VALUE, get KEY, del KEY, cas KEY EXPECTED NEW (press : to come here)"));
+    setToolTip(tr("set KEY VALUE, get KEY, del KEY, cas KEY EXPECTED NEW (press : to come here; Shift+Enter sends to "
+                  "the selected server)"));
     setMinimumWidth(240);
     setMaximumWidth(470);
     auto* completer = new QCompleter(completions_, this);
     completer->setCompletionMode(QCompleter::PopupCompletion);
     setCompleter(completer);
     connect(this, &QLineEdit::textEdited, this, [this] { completions_->setStringList(candidates()); });
-    connect(&view, &ViewState::selectionChanged, this, &CommandField::makeRoom);
     connect(&session, &Session::momentChanged, this, &CommandField::lookForAnswer);
     connect(&session, &Session::runReplaced, this, [this] {
         request_ = 0;
@@ -71,21 +71,11 @@ CommandField::CommandField(Session& session, const ViewState& view, QWidget* par
 QString CommandField::destination() const {
     const auto name = [this](raft::ServerId id) { return nameOf(session_.cluster(), id); };
     if (target_ != 0 && session_.cluster().findHost(target_))
-        return tr("⏎ to %1").arg(name(target_));
-    const raft::ServerId chosen = view_.selectedServer();
+        return tr("to %1").arg(name(target_));
     const raft::ServerId leader = session_.cluster().leader();
-    const auto fits = [this](const QString& text) {
-        return width() - send_->sizeHint().width() - fontMetrics().horizontalAdvance(text) > kRoomForText;
-    };
-    if (leader == 0)
-        return fits(tr("⏎ to the leader; there is none yet")) ? tr("⏎ to the leader; there is none yet")
-                                                              : tr("⏎ to the leader");
-    const QString whole = tr("⏎ to the leader, %1").arg(name(leader));
-    const bool isOther = chosen != 0 && chosen != leader && session_.cluster().findHost(chosen);
-    const QString both = tr("⏎ to %1 · ⇧⏎ to %2").arg(name(leader), name(chosen));
-    if (isOther && fits(both))
-        return both;
-    return fits(whole) ? whole : tr("⏎ to %1").arg(name(leader));
+    const QString whole = leader == 0 ? tr("to the leader; there is none") : tr("to the leader, %1").arg(name(leader));
+    const bool fits = width() - send_->sizeHint().width() - fontMetrics().horizontalAdvance(whole) > kRoomForText;
+    return fits ? whole : leader == 0 ? tr("no leader") : tr("to %1").arg(name(leader));
 }
 
 void CommandField::makeRoom() {
@@ -188,7 +178,9 @@ void CommandField::submit(raft::ServerId server) {
         lookForAnswer();
     };
     if (const QString why = session_.tryToAct(raft::action::Submit{*command, server}, follow); !why.isEmpty()) {
-        answer(why);
+        answer(server == 0 && session_.cluster().leader() == 0
+                   ? tr("“%1” was not sent, because there is no leader.").arg(line)
+                   : why);
         return;
     }
     history_.removeAll(line);

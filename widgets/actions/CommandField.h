@@ -29,6 +29,8 @@ public:
 public slots:
     /// Takes the focus. Enter then sends the command to this server, or to the leader if 0.
     void openFor(raft::ServerId server);
+    /// Sends what is typed, or else what it proposes, to this server; 0 means the leader.
+    void submit(raft::ServerId server);
 
 signals:
     /// The result of the last command, or why it could not be submitted.
@@ -44,7 +46,6 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    void submit(raft::ServerId server);
     void recall(int step);
     void lookForAnswer();
     void answer(const QString& answer);

@@ -35,7 +35,7 @@ ConfigurationDialog::ConfigurationDialog(Session& session, bool joint, QWidget* 
     , newcomer_(named("newcomer", new QComboBox))
     , add_(named("addNewcomer", new QPushButton(tr("Add a row"))))
     , joint_(named("joint", new QRadioButton(tr("Joint consensus (§6)"))))
-    , single_(named("oneAtATime", new QRadioButton(tr("One at a time (D 4.1)"))))
+    , single_(named("oneAtATime", new QRadioButton(tr("One at a time (dissertation 4.1)"))))
     , onRequest_(named("onRequest", new QCheckBox(tr("Leave the joint configuration only when asked to"))))
     , preview_(makeParagraph("configurationPreview")) {
     setObjectName(QStringLiteral("configurationDialog"));

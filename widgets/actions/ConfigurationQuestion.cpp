@@ -8,7 +8,7 @@
 
 namespace raftarium {
 
-static void offerJointConsensus(Session& session, QWidget& window, const std::function<void()>& then) {
+void offerJointConsensus(Session& session, QWidget& window, const std::function<void()>& then) {
     auto* question = makeMessageBox(
         "jointQuestion", QMessageBox::Question, ConfigurationDialog::tr("Change configuration"),
         ConfigurationDialog::tr("Membership changes are off in this run. Switch joint consensus on?"), &window);

@@ -10,4 +10,7 @@ namespace raftarium {
 /// arguments must outlive the window.
 void askConfiguration(Session& session, Player& player, ActionMenus& menus, QWidget& window);
 
+/// Asks whether to switch joint consensus on, and calls `then` once it is.
+void offerJointConsensus(Session& session, QWidget& window, const std::function<void()>& then);
+
 } // namespace raftarium

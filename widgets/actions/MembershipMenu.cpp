@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/actions/MembershipActions.h"
 #include "widgets/actions/ActionMenus.h"
+#include "widgets/actions/ConfigurationQuestion.h"
 #include "widgets/controls/Entry.h"
 #include "widgets/scene/frame/Choices.h"
 #include "widgets/text/ActionWords.h"
@@ -29,10 +30,17 @@ static raft::Configuration without(raft::Configuration configuration, raft::Serv
     return configuration;
 }
 
-/// Changes one server at a time if allowed; otherwise, or if the user prefers it, uses joint consensus.
+/// Changes one server at a time if allowed; otherwise, or if the user prefers it, uses joint consensus. If both are
+/// off, it offers to switch that on.
 void ActionMenus::addChange(QMenu& menu, const QString& text, const raft::Action& simple,
                             const raft::Configuration& target) {
     const raft::Options& options = session_.cluster().options();
+    if (hasNoWayToChange(session_.cluster()) && !target.voters.empty()) {
+        menu.addAction(text, this, [this, change = scene::changeTo(target, true)] {
+            offerJointConsensus(session_, *dialogs_, [this, change] { session_.act(change); });
+        });
+        return;
+    }
     const bool joint = usesJointConsensus(options, changesJointly_);
     const bool needsMethod = joint && options.singleServerChanges;
     const auto change = scene::changeTo(target, joint);
@@ -110,7 +118,8 @@ void ActionMenus::fillMethods(QMenu& menu) {
     };
     const bool joint = usesJointConsensus(options, changesJointly_);
     addMethod(tr("by joint consensus (§6)"), true, options.jointConsensus, joint);
-    addMethod(tr("one at a time (D 4.1)"), false, options.singleServerChanges, options.singleServerChanges && !joint);
+    addMethod(tr("one at a time (dissertation 4.1)"), false, options.singleServerChanges,
+              options.singleServerChanges && !joint);
 }
 
 } // namespace raftarium

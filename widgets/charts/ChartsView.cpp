@@ -11,6 +11,8 @@
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
+#include "widgets/text/JoinedText.h"
+#include "widgets/text/TimeWords.h"
 
 #include <QContextMenuEvent>
 #include <QMenu>
@@ -34,7 +36,10 @@ static constexpr double kLeft = 14;
 static constexpr double kRight = 16;
 static constexpr double kNameRoom = 62;
 static constexpr double kLongestName = 130;
-static constexpr double kTitle = 26;
+static constexpr double kTitle = 34;
+/// The height of the line that stands for an empty chart.
+static constexpr double kAdvice = 20;
+static constexpr double kTitleLetters = 16;
 /// The height of the time labels above and below the charts.
 static constexpr double kTimes = 22;
 
@@ -67,7 +72,7 @@ static std::vector<RowsPlot::Row> rowsOfServers(const raft::Measures& measures, 
         // The log of an external server may not contain this value.
         if (std::all_of((server.*Values).begin(), (server.*Values).end(), isEmpty))
             continue;
-        rows.push_back({nameOf(cluster, server.server), heldValues(server.*Values)});
+        rows.push_back({nameOf(cluster, server.server), heldValues(server.*Values), heldValues(server.term)});
         end = std::max(end, rows.back().values.size());
     }
     for (RowsPlot::Row& row : rows)
@@ -100,17 +105,26 @@ ChartsPage::ChartsPage(Session& session, Player& player, ViewState& view)
     setObjectName(QStringLiteral("charts"));
     setAccessibleName(tr("Charts"));
     setCursor(Qt::PointingHandCursor);
-    plots_.push_back(std::make_unique<RowsPlot>(tr("Commit index, by server"),
-                                                tr("0 after a crash, until a leader sends it"),
-                                                rowsOfServers<&raft::ServerMeasures::commitIndex>));
-    plots_.push_back(std::make_unique<TermPlot>(tr("Term")));
-    plots_.push_back(std::make_unique<DurationPlot>(tr("Elections: from the first candidate to the leader"),
-                                                    DurationPlot::Kind::elections));
-    plots_.push_back(std::make_unique<DurationPlot>(tr("Commits: from the leader's log to the majority"),
-                                                    DurationPlot::Kind::commits));
-    plots_.push_back(std::make_unique<RowsPlot>(tr("Log length, by server"), QString(),
-                                                rowsOfServers<&raft::ServerMeasures::logLength>));
-    plots_.push_back(std::make_unique<RowsPlot>(tr("Messages per second, by kind"), QString(), messageRows));
+    setMouseTracking(true);
+    const QString play = tr("Press Play, and the first election begins.");
+    const QString send = tr("Send a command to see this.");
+    plots_.push_back(std::make_unique<RowsPlot>(
+        PlotTexts{tr("How much has each server committed?"), tr("entries, from 0 to %1; a crash forgets it"), send},
+        rowsOfServers<&raft::ServerMeasures::commitIndex>));
+    plots_.push_back(
+        std::make_unique<TermPlot>(PlotTexts{tr("When did a new term begin?"), tr("the highest term"), play}));
+    plots_.push_back(std::make_unique<DurationPlot>(
+        PlotTexts{tr("How long did each election take?"), tr("from the first candidate to the leader"),
+                  tr("Stop the leader, and let the others elect a new one.")},
+        DurationPlot::Kind::elections));
+    plots_.push_back(std::make_unique<DurationPlot>(
+        PlotTexts{tr("How long did each commit take?"), tr("from the leader's log to the majority"), send},
+        DurationPlot::Kind::commits));
+    plots_.push_back(
+        std::make_unique<RowsPlot>(PlotTexts{tr("How long is each log?"), tr("entries, from 0 to %1"), send},
+                                   rowsOfServers<&raft::ServerMeasures::logLength>));
+    plots_.push_back(std::make_unique<RowsPlot>(
+        PlotTexts{tr("Which messages are sent, and when?"), tr("per second, from 0 to %1"), play}, messageRows));
     for (const auto& plot : plots_)
         scene_.addItem(&plot->chart());
     setFocusPolicy(Qt::StrongFocus);
@@ -181,7 +195,7 @@ void ChartsPage::arrange() {
     double y = kTimes * unit;
     for (const auto& plot : plots_) {
         y += kTitle * unit;
-        const double height = plot->height() * unit;
+        const double height = (plot->summary().isEmpty() ? kAdvice : plot->height()) * unit;
         places_.emplace_back(y, height);
         const QRectF place(left_, y, std::max(1.0, width() - left_ - kRight), height);
         plot->chart().setGeometry(place);
@@ -213,6 +227,8 @@ void ChartsPage::draw(QPainter& painter) {
     for (std::size_t i = 0; i < plots_.size(); ++i) {
         drawTitle(painter, *plots_[i], places_[i].first - 8 * view_.options().textScale);
         drawLabels(painter, i, inside);
+        if (plots_[i]->summary().isEmpty())
+            inside.emplace_back(QPointF(kLeft, places_[i].first + 0.7 * places_[i].second), plots_[i]->advice());
     }
     scene_.render(&painter, QRectF(QPointF(), QSizeF(size())), QRectF(QPointF(), QSizeF(size())));
     painter.setFont(font(scene::Weight::regular));
@@ -251,15 +267,16 @@ void ChartsPage::paintAll(QPainter& painter, const QSize& size, TextForm text) {
 }
 
 void ChartsPage::drawTitle(QPainter& painter, const Plot& plot, double baseline) const {
-    painter.setFont(font(scene::Weight::bold));
+    painter.setFont(widgetFont({kTitleLetters * view_.options().textScale, scene::Weight::bold}));
     painter.setPen(toQColor(view_.theme().ink));
     write(painter, QPointF(kLeft, baseline), plot.title());
     const double titleEnd = kLeft + QFontMetricsF(painter.font()).horizontalAdvance(plot.title());
     painter.setFont(font(scene::Weight::regular));
-    const double note = width() - kRight - QFontMetricsF(painter.font()).horizontalAdvance(plot.note());
     painter.setPen(toQColor(view_.theme().soft));
-    if (titleEnd + kRight < note)
-        write(painter, QPointF(note, baseline), plot.note());
+    const double room = width() - titleEnd - 2 * kRight;
+    if (!plot.summary().isEmpty())
+        write(painter, QPointF(titleEnd + kRight, baseline),
+              QFontMetricsF(painter.font()).elidedText(plot.unit(), Qt::ElideRight, room));
 }
 
 /// Writes the labels beside a chart. Adds names that are too long for that to `inside`, to be written in the chart
@@ -302,8 +319,8 @@ std::vector<AccessibleItem> ChartsPage::findItems() const {
     std::vector<AccessibleItem> items;
     for (std::size_t i = 0; i < std::min(plots_.size(), places_.size()); ++i) {
         const QRectF place(0, places_[i].first - kTitle, width(), places_[i].second + kTitle);
-        //: The title of a chart, and its last values
-        const QString words = tr("%1: %2").arg(plots_[i]->title(), plots_[i]->summary());
+        const QString words = sentences(
+            {plots_[i]->title(), plots_[i]->summary().isEmpty() ? plots_[i]->advice() : plots_[i]->summary()});
         items.push_back({{scene::Subject::hint, 0, 0, i + 1}, words, place.toAlignedRect(), false});
     }
     return items;
@@ -313,15 +330,51 @@ void ChartsPage::paintEvent(QPaintEvent* event) {
     QPainter painter(this);
     painter.setClipRegion(event->region());
     painter.drawPixmap(0, 0, drawn_);
-    const double x = timeToX(session_.cluster().now());
-    if (x < left_ - 1 || x > width() - kRight + 1)
-        return;
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(toQColor(view_.theme().ink), 2));
-    const double top = kTimes * view_.options().textScale;
-    painter.drawLine(QPointF(x, top), QPointF(x, height() - top));
-    painter.setBrush(toQColor(view_.theme().ink));
-    painter.drawEllipse(QPointF(x, top), 3, 3);
+    const QColor ink = toQColor(view_.theme().ink);
+    const double x = timeToX(session_.cluster().now());
+    painter.setPen(QPen(ink, 2));
+    // The line of the present moment leaves the texts between the charts alone.
+    for (std::size_t i = 0; i < places_.size() && x >= left_ - 1 && x <= width() - kRight + 1; ++i) {
+        if (!plots_[i]->summary().isEmpty())
+            painter.drawLine(QPointF(x, places_[i].first), QPointF(x, places_[i].first + places_[i].second));
+    }
+    const QString value = pointer_ ? valueAt(*pointer_) : QString();
+    if (value.isEmpty())
+        return;
+    painter.setFont(font(scene::Weight::bold));
+    QRectF box = QFontMetricsF(painter.font()).boundingRect(value).adjusted(-8, -4, 8, 4);
+    box.moveBottomLeft({std::min(pointer_->x() + 6, width() - box.width() - 2), pointer_->y() - 4});
+    painter.setPen(QPen(ink, 1));
+    painter.setBrush(toQColor(view_.theme().stage));
+    painter.drawRoundedRect(box, 5, 5);
+    painter.drawText(box, Qt::AlignCenter, value);
+}
+
+QString ChartsPage::valueAt(QPointF place) const {
+    constexpr double kReach = 10;
+    const raft::Time time = axis().timeAt(place.x());
+    if (!measures_ || place.x() < left_ || time > session_.shownTime())
+        return {};
+    for (std::size_t i = 0; i < places_.size(); ++i) {
+        const double share = (place.y() - places_[i].first) / places_[i].second;
+        if (share < 0 || share >= 1 || plots_[i]->summary().isEmpty())
+            continue;
+        const QString value = plots_[i]->valueAt(*measures_, time, share, time - axis().timeAt(place.x() - kReach));
+        //: A chart's value, and the time
+        return value.isEmpty() ? value : tr("%1, at %2").arg(value, timeWords(time));
+    }
+    return {};
+}
+
+void ChartsPage::mouseMoveEvent(QMouseEvent* event) {
+    pointer_ = event->position();
+    update();
+}
+
+void ChartsPage::leaveEvent(QEvent* /*event*/) {
+    pointer_.reset();
+    update();
 }
 
 void ChartsPage::resizeEvent(QResizeEvent* event) {

@@ -36,6 +36,9 @@ public:
     /// The x coordinate of a logical time.
     [[nodiscard]] double timeToX(raft::Time time) const { return axis().x({time, 0}); }
 
+    /// The value at a place on the page, with its time; empty if there is none.
+    [[nodiscard]] QString valueAt(QPointF place) const;
+
 public slots:
     /// Asks for a file, and saves the numbers there.
     void save();
@@ -47,6 +50,8 @@ protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void leaveEvent(QEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
 
@@ -80,6 +85,7 @@ private:
     /// The upper edge of each chart's plot, and its height.
     std::vector<std::pair<double, double>> places_;
     double left_ = 0;
+    std::optional<QPointF> pointer_;
     TextForm form_ = TextForm::letters;
     QPixmap drawn_;
     ThrottledUpdate* renewal_;

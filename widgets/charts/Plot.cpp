@@ -7,6 +7,7 @@
 #include "widgets/text/TimeWords.h"
 
 #include <QAreaSeries>
+#include <QCoreApplication>
 #include <QLineSeries>
 #include <QLocale>
 #include <QScatterSeries>
@@ -27,11 +28,48 @@ static double timeOf(const raft::Measures& measures, std::size_t column) {
     return static_cast<double>(measures.from() + measures.width() * static_cast<raft::Time>(column));
 }
 
-Plot::Plot(QString title, QString note, double height)
-    : title_(std::move(title))
-    , note_(std::move(note))
-    , height_(height)
-    , chart_(new QChart) {
+static std::size_t columnAt(const raft::Measures& measures, raft::Time time) {
+    return static_cast<std::size_t>(std::max<raft::Time>(0, time - measures.from()) / measures.width());
+}
+
+static std::size_t colorOfTerm(raft::Term term) {
+    return static_cast<std::size_t>((term + scene::kTermColors - 1) % scene::kTermColors);
+}
+
+/// The highest term so far, for each column.
+static std::vector<double> highestTerms(const raft::Measures& measures) {
+    std::vector<double> terms(raft::Measures::kColumns);
+    double highest = 0;
+    for (std::size_t column = 0; column < terms.size(); ++column) {
+        for (const raft::ServerMeasures& server : measures.servers()) {
+            if (server.term[column].count > 0)
+                highest = std::max(highest, static_cast<double>(server.term[column].greatest));
+        }
+        terms[column] = highest;
+    }
+    return terms;
+}
+
+/// Colours an area of `columns` columns by their terms.
+static QBrush termBrush(const std::vector<double>& terms, std::size_t columns, const scene::Theme& theme) {
+    QLinearGradient stripes(0, 0, 1, 0);
+    stripes.setCoordinateMode(QGradient::ObjectMode);
+    const auto colorAt = [&](std::size_t column) {
+        return toQColor(theme.term(static_cast<raft::Term>(terms[std::min(column, terms.size() - 1)])).fill);
+    };
+    stripes.setColorAt(0, colorAt(0));
+    for (std::size_t column = 1; column < std::min(columns, terms.size()); ++column) {
+        if (terms[column] == terms[column - 1])
+            continue;
+        const double share = static_cast<double>(column) / static_cast<double>(columns);
+        stripes.setColorAt(share - 1e-5, colorAt(column - 1));
+        stripes.setColorAt(share, colorAt(column));
+    }
+    stripes.setColorAt(1, colorAt(columns - 1));
+    return stripes;
+}
+
+Plot::Plot(PlotTexts texts, double height) : texts_(std::move(texts)), height_(height), chart_(new QChart) {
     chart_->legend()->hide();
     chart_->setBackgroundVisible(false);
     chart_->setMargins({});
@@ -68,20 +106,28 @@ void Plot::show(const raft::Measures& measures, const raft::Cluster& cluster, co
         ->setRange(static_cast<double>(stretch.from), static_cast<double>(stretch.to));
     labels_.clear();
     summary_.clear();
+    unit_ = texts_.unit;
     fill(measures, cluster, theme);
+    chart_->setVisible(!summary_.isEmpty());
+    if (summary_.isEmpty())
+        labels_.clear();
 }
 
 double RowsPlot::height() const { return kRowHeight * static_cast<double>(std::max<std::size_t>(1, labels_.size())); }
 
 void RowsPlot::fill(const raft::Measures& measures, const raft::Cluster& cluster, const scene::Theme& theme) {
-    const std::vector<Row> rows = read_(measures, cluster);
+    const std::vector<Row>& rows = rows_ = read_(measures, cluster);
+    const std::vector<double> terms = highestTerms(measures);
     while (areas_.size() < rows.size())
         areas_.push_back(addArea());
-    double greatest = 1;
+    double greatest = 0;
     for (const Row& row : rows) {
         for (const double value : row.values)
             greatest = std::max(greatest, value);
     }
+    if (greatest == 0)
+        return;
+    unit_ = unit_.arg(spokenLocale().toString(std::lround(greatest)));
     const double end = timeOf(measures, raft::Measures::kColumns);
     for (std::size_t i = 0; i < areas_.size(); ++i) {
         areas_[i]->setVisible(i < rows.size());
@@ -104,10 +150,7 @@ void RowsPlot::fill(const raft::Measures& measures, const raft::Cluster& cluster
         areas_[i]->upperSeries()->replace(points);
         areas_[i]->lowerSeries()->replace(
             QList<QPointF>{{points.constFirst().x(), ground}, {points.constLast().x(), ground}});
-        // Whole rows of black would waste ink.
-        const bool isBlack = theme.outlined && theme.kind != scene::ThemeKind::paper;
-        areas_[i]->setBrush(
-            toQColor(isBlack ? theme.ink : scene::blended(scene::faded(theme.soft, 0.35), theme.panel)));
+        areas_[i]->setBrush(termBrush(rows[i].terms.empty() ? terms : rows[i].terms, rows[i].values.size(), theme));
         areas_[i]->setPen(QPen(toQColor(theme.soft), 1.2));
         summary_ = clauses(
             {summary_, rows[i].name + QLatin1Char(' ') + spokenLocale().toString(std::lround(rows[i].values.back()))});
@@ -116,7 +159,21 @@ void RowsPlot::fill(const raft::Measures& measures, const raft::Cluster& cluster
     setRange(0, static_cast<double>(std::max<std::size_t>(1, rows.size())));
 }
 
-TermPlot::TermPlot(QString title) : Plot(std::move(title), {}, 104) {
+QString RowsPlot::valueAt(const raft::Measures& measures, raft::Time time, double share, raft::Time /*reach*/) const {
+    const auto row = static_cast<std::size_t>(share * static_cast<double>(rows_.size()));
+    const std::size_t column = columnAt(measures, time);
+    if (row >= rows_.size() || column >= rows_[row].values.size())
+        return {};
+    return labelled(rows_[row].name, spokenLocale().toString(std::lround(rows_[row].values[column])));
+}
+
+QString TermPlot::valueAt(const raft::Measures& measures, raft::Time time, double /*share*/,
+                          raft::Time /*reach*/) const {
+    const std::size_t column = std::min(columnAt(measures, time), raft::Measures::kColumns - 1);
+    return QCoreApplication::translate("Charts", "term %1").arg(std::lround(highestTerms(measures)[column]));
+}
+
+TermPlot::TermPlot(PlotTexts texts) : Plot(std::move(texts), 104) {
     for (std::size_t i = 0; i < scene::kTermColors; ++i)
         areas_.push_back(addArea());
 }
@@ -153,14 +210,13 @@ static std::vector<TermBand> bandsOf(const raft::Measures& measures) {
 void TermPlot::fill(const raft::Measures& measures, const raft::Cluster& /*cluster*/, const scene::Theme& theme) {
     const std::vector<TermBand> bands = bandsOf(measures);
     const raft::Term term = bands.empty() ? 0 : bands.back().term;
-    summary_ = spokenLocale().toString(static_cast<qulonglong>(term));
+    summary_ = term == 0 ? QString() : spokenLocale().toString(static_cast<qulonglong>(term));
     const double high = std::max(4.0, static_cast<double>(term) * 1.08);
     const double thick = high / 26;
     // Between its bands, an area of one colour has no height.
     std::vector<std::pair<QList<QPointF>, QList<QPointF>>> points(scene::kTermColors);
     for (const TermBand& band : bands) {
-        auto& [upper, lower] =
-            points[static_cast<std::size_t>((band.term + scene::kTermColors - 1) % scene::kTermColors)];
+        auto& [upper, lower] = points[colorOfTerm(band.term)];
         const auto value = static_cast<double>(band.term);
         for (const double time : {band.from, band.to}) {
             if (time == band.from) {
@@ -188,52 +244,65 @@ void TermPlot::fill(const raft::Measures& measures, const raft::Cluster& /*clust
         labels_.push_back({QString::number(std::lround(value)), 1 - value / high});
 }
 
-DurationPlot::DurationPlot(QString title, Kind kind) : Plot(std::move(title), {}, 104), kind_(kind) {
-    const std::size_t series = kind == Kind::elections ? scene::kTermColors : 1;
-    for (std::size_t i = 0; i < series; ++i) {
+DurationPlot::DurationPlot(PlotTexts texts, Kind kind) : Plot(std::move(texts), 104), kind_(kind) {
+    for (std::size_t i = 0; i < scene::kTermColors; ++i) {
         points_.push_back(new QScatterSeries);
-        points_.back()->setMarkerSize(kind == Kind::elections ? 10 : 4);
         add(points_.back());
     }
 }
 
+QString DurationPlot::valueAt(const raft::Measures& measures, raft::Time time, double /*share*/,
+                              raft::Time reach) const {
+    const std::vector<raft::Spread>& columns = columnsOf(measures);
+    const std::size_t middle = columnAt(measures, time);
+    for (std::size_t away = 0; away <= static_cast<std::size_t>(reach / measures.width()); ++away) {
+        // Before the first column, the difference wraps around to beyond the last.
+        for (const std::size_t column : {middle + away, middle - away}) {
+            if (column < columns.size() && columns[column].count > 0)
+                return stretchWords(static_cast<raft::Time>(columns[column].greatest));
+        }
+    }
+    return {};
+}
+
 void DurationPlot::fill(const raft::Measures& measures, const raft::Cluster& /*cluster*/, const scene::Theme& theme) {
+    constexpr qsizetype kFew = 60;
+    const std::vector<raft::Spread>& columns = columnsOf(measures);
+    const std::vector<double> terms = highestTerms(measures);
     std::vector<QList<QPointF>> points(points_.size());
-    double low = 1e12;
-    double high = 0;
-    const auto append = [&](std::size_t series, std::size_t column, std::uint64_t duration) {
-        const double height = std::log10(std::max(100.0, static_cast<double>(duration)));
-        low = std::min(low, height);
-        high = std::max(high, height);
-        points[series].append({timeOf(measures, column) + static_cast<double>(measures.width()) / 2, height});
-    };
-    for (std::size_t column = 0; column < raft::Measures::kColumns; ++column) {
-        if (kind_ == Kind::elections && measures.elections()[column].count > 0) {
-            const raft::Term term = measures.electedIn()[column];
-            append(static_cast<std::size_t>((term + scene::kTermColors - 1) % scene::kTermColors), column,
-                   measures.elections()[column].greatest);
-        }
-        if (kind_ == Kind::commits && measures.commits()[column].count > 0) {
-            append(0, column, measures.commits()[column].least);
-            append(0, column, measures.commits()[column].greatest);
-        }
+    raft::Spread all;
+    for (std::size_t column = 0; column < columns.size(); ++column) {
+        const raft::Spread& here = columns[column];
+        if (here.count == 0)
+            continue;
+        all.add(here);
+        const raft::Term term =
+            kind_ == Kind::elections ? measures.electedIn()[column] : static_cast<raft::Term>(terms[column]);
+        const double time = timeOf(measures, column) + static_cast<double>(measures.width()) / 2;
+        points[colorOfTerm(term)].append({time, static_cast<double>(here.greatest)});
+        if (kind_ == Kind::commits && here.least != here.greatest)
+            points[colorOfTerm(term)].append({time, static_cast<double>(here.least)});
     }
     for (std::size_t i = 0; i < points_.size(); ++i) {
+        points_[i]->setMarkerSize(all.count <= kFew ? 13 : 5);
         points_[i]->replace(points[i]);
-        const scene::Color color = kind_ == Kind::commits ? theme.soft : theme.term(i + 1).fill;
-        points_[i]->setColor(toQColor(color));
-        points_[i]->setBorderColor(toQColor(kind_ == Kind::commits ? color : theme.term(i + 1).line));
+        points_[i]->setColor(toQColor(theme.term(i + 1).fill));
+        points_[i]->setBorderColor(toQColor(theme.term(i + 1).line));
     }
-    if (high > 0)
-        summary_ = stretchWords(std::lround(std::pow(10, low))) + QStringLiteral("–") +
-                   stretchWords(std::lround(std::pow(10, high)));
-    const double bottom = high == 0 ? 3 : std::floor(low + 1e-9);
-    const double top = std::max(bottom + 1, std::ceil(high + 1e-9));
-    setRange(bottom - 0.06, top + 0.06);
-    for (double power = bottom; power <= top; ++power) {
-        labels_.push_back({stretchWords(static_cast<raft::Time>(std::lround(std::pow(10, power)))),
-                           1 - (power - bottom + 0.06) / (top - bottom + 0.12)});
-    }
+    if (all.count == 0)
+        return;
+    summary_ = stretchWords(static_cast<raft::Time>(all.least)) + QStringLiteral("–") +
+               stretchWords(static_cast<raft::Time>(all.greatest));
+    // Two to five steps of 1, 2 or 5 times a power of ten, from 0.
+    const double longest = std::max(1'000.0, static_cast<double>(all.greatest));
+    const double power = std::pow(10, std::floor(std::log10(longest / 2)));
+    const double step = power * (longest / power <= 4 ? 1 : longest / power <= 8 ? 2 : 5);
+    const double steps = std::ceil(longest / step);
+    const double margin = 0.08 * steps * step;
+    setRange(-margin, steps * step + margin);
+    for (int i = 0; i <= steps; ++i)
+        labels_.push_back({i == 0 ? QStringLiteral("0") : stretchWords(std::lround(i * step)),
+                           1 - (i * step + margin) / (steps * step + 2 * margin)});
 }
 
 } // namespace raftarium

@@ -25,19 +25,33 @@ struct PlotLabel {
     bool isName = false;
 };
 
+struct PlotTexts {
+    /// The question that the chart answers.
+    QString title;
+    /// What its height means; for rows, %1 is the value that fills one.
+    QString unit;
+    /// What to do while it is empty.
+    QString advice;
+};
+
 /// A chart over time. Series are made once and their points replaced, so that a long run costs no more than a short
 /// one.
 class Plot {
 public:
-    Plot(QString title, QString note, double height);
+    Plot(PlotTexts texts, double height);
     virtual ~Plot();
     Plot(const Plot&) = delete;
     Plot& operator=(const Plot&) = delete;
 
     [[nodiscard]] QChart& chart() const { return *chart_; }
-    [[nodiscard]] const QString& title() const { return title_; }
-    [[nodiscard]] const QString& note() const { return note_; }
+    [[nodiscard]] const QString& title() const { return texts_.title; }
+    [[nodiscard]] const QString& unit() const { return unit_; }
+    [[nodiscard]] const QString& advice() const { return texts_.advice; }
+    /// Its last values; empty while it has none.
     [[nodiscard]] const QString& summary() const { return summary_; }
+    /// The value at a time, and at a share of its height from the top; empty if there is none within `reach`.
+    [[nodiscard]] virtual QString valueAt(const raft::Measures& measures, raft::Time time, double share,
+                                          raft::Time reach) const = 0;
     /// Its preferred height at a text scale of 1.
     [[nodiscard]] virtual double height() const { return height_; }
     [[nodiscard]] const std::vector<PlotLabel>& labels() const { return labels_; }
@@ -56,10 +70,10 @@ protected:
 
     std::vector<PlotLabel> labels_;
     QString summary_;
+    QString unit_;
 
 private:
-    QString title_;
-    QString note_;
+    PlotTexts texts_;
     double height_;
     QChart* chart_;
 };
@@ -71,10 +85,14 @@ public:
     struct Row {
         QString name;
         std::vector<double> values;
+        /// The terms that colour it, in the same way; empty for those of the cluster.
+        std::vector<double> terms{};
     };
     using Read = std::vector<Row> (*)(const raft::Measures&, const raft::Cluster&);
 
-    RowsPlot(QString title, QString note, Read read) : Plot(std::move(title), std::move(note), 0), read_(read) {}
+    RowsPlot(PlotTexts texts, Read read) : Plot(std::move(texts), 0), read_(read) {}
+    [[nodiscard]] QString valueAt(const raft::Measures& measures, raft::Time time, double share,
+                                  raft::Time reach) const override;
     [[nodiscard]] double height() const override;
 
 protected:
@@ -82,13 +100,16 @@ protected:
 
 private:
     Read read_;
+    std::vector<Row> rows_;
     std::vector<QAreaSeries*> areas_;
 };
 
 /// The highest term over time, in its colour.
 class TermPlot : public Plot {
 public:
-    explicit TermPlot(QString title);
+    explicit TermPlot(PlotTexts texts);
+    [[nodiscard]] QString valueAt(const raft::Measures& measures, raft::Time time, double share,
+                                  raft::Time reach) const override;
 
 protected:
     void fill(const raft::Measures& measures, const raft::Cluster& cluster, const scene::Theme& theme) override;
@@ -97,18 +118,23 @@ private:
     std::vector<QAreaSeries*> areas_;
 };
 
-/// Durations on a logarithmic scale.
+/// Durations, each in the colour of its term.
 class DurationPlot : public Plot {
 public:
-    /// Elections, each in the colour of its term, or commits.
     enum class Kind : std::uint8_t { elections, commits };
 
-    DurationPlot(QString title, Kind kind);
+    DurationPlot(PlotTexts texts, Kind kind);
+    [[nodiscard]] QString valueAt(const raft::Measures& measures, raft::Time time, double share,
+                                  raft::Time reach) const override;
 
 protected:
     void fill(const raft::Measures& measures, const raft::Cluster& cluster, const scene::Theme& theme) override;
 
 private:
+    [[nodiscard]] const std::vector<raft::Spread>& columnsOf(const raft::Measures& measures) const {
+        return kind_ == Kind::elections ? measures.elections() : measures.commits();
+    }
+
     Kind kind_;
     std::vector<QScatterSeries*> points_;
 };

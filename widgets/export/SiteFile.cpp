@@ -17,6 +17,8 @@
 
 #include "raftcore/exercises/Exercise.h"
 #include "raftcore/library/LibrarySearch.h"
+#include "widgets/scene/words/OrderWords.h"
+
 #include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -141,7 +143,21 @@ constexpr std::pair<const char*, const char*> kWords[]{
     {"chooseServer", QT_TRANSLATE_NOOP("text", "Choose a server.")},
     {"noClients", QT_TRANSLATE_NOOP("text", "No client has asked for anything yet.")},
     {"goThere", QT_TRANSLATE_NOOP("text", "Go there")},
-    {"safe", QT_TRANSLATE_NOOP("text", "✓ safe")},
+    {"safe", QT_TRANSLATE_NOOP("text", "✓ Safety holds")},
+    {"library", QT_TRANSLATE_NOOP("text", "Library")},
+    {"start", QT_TRANSLATE_NOOP("text", "Start")},
+    {"events", QT_TRANSLATE_NOOP("text", "Events")},
+    {"send", QT_TRANSLATE_NOOP("text", "Send")},
+    {"delay", QT_TRANSLATE_NOOP("text", "delay in ms")},
+    {"allFields", QT_TRANSLATE_NOOP("text", "All fields")},
+    {"moreActions", QT_TRANSLATE_NOOP("text", "More actions…")},
+    {"fewerServers", QT_TRANSLATE_NOOP("text", "Start again with one server less")},
+    {"moreServers", QT_TRANSLATE_NOOP("text", "Start again with one more server")},
+    {"serverCount", QT_TRANSLATE_NOOP("text", "%1 servers")},
+    {"oneServer", QT_TRANSLATE_NOOP("text", "1 server")},
+    {"noSteps", QT_TRANSLATE_NOOP("text", "Elections, commands and faults are listed here as they happen.")},
+    {"notSent", QT_TRANSLATE_NOOP("text", "The command was not sent, because there is no leader.")},
+    {"toCluster", QT_TRANSLATE_NOOP("text", "‹ Back to the cluster")},
     {"broken", QT_TRANSLATE_NOOP("text", "✗ broken")},
     {"cluster", QT_TRANSLATE_NOOP("text", "Cluster…")},
     {"partition", QT_TRANSLATE_NOOP("text", "Partition")},
@@ -286,7 +302,8 @@ raft::Expected<QStringList> writeSite(const QString& folder, const ExportProgres
     const QJsonArray lessons = lessonsJson();
     QJsonArray presets;
     for (const char* preset : raft::presetNames())
-        presets.append(QString::fromLatin1(preset));
+        presets.append(QJsonArray{QString::fromLatin1(preset),
+                                  QString::fromUtf8(scene::presetText(static_cast<std::size_t>(presets.size())))});
     const auto introductions = raft::readLessons(introductionText());
     RAFT_ASSERT(introductions.has_value());
     const QJsonObject introduction{{QStringLiteral("title"), QString::fromStdString(introductions->front().title)},

@@ -155,7 +155,17 @@ private:
     void addForCluster() {
         if (const raft::ServerId leader = cluster_.leader())
             add(Stop{leader});
-        add(AddServer{lowestFreeId(cluster_), true});
+        const AddServer joins{lowestFreeId(cluster_), true};
+        add(joins);
+        if (!cluster_.options().jointConsensus && !cluster_.options().singleServerChanges && cluster_.leader() != 0 &&
+            !cluster_.hasGuests()) {
+            SetOptions joint{};
+            joint.jointConsensus = true;
+            offers_.push_back({words_.say({QT_TRANSLATE_NOOP("text", "Switch joint consensus on, and add %1"),
+                                           {cluster_.nameOf(joins.server)}}),
+                               joins});
+            offers_.back().before = {joint};
+        }
         isMore_ = true;
         for (const raft::Action& each : raft::plainActions()) {
             if (!each.is<HealAll>())
@@ -178,6 +188,23 @@ private:
 
 std::vector<Offer> offersFor(const raft::Cluster& cluster, const Id& id, const Words& words, bool all) {
     return OfferMaker(cluster, words, all).run(id);
+}
+
+void addCard(std::vector<Offer>& offers, const ThingCard& card) {
+    std::vector<Offer> all;
+    for (const ThingCard::Button& button : card.buttons) {
+        Offer& offer = all.emplace_back(Offer{button.label, button.actions.back(), button.actions.back().is<Submit>()});
+        offer.before.assign(button.actions.begin(), button.actions.end() - 1);
+        offer.isOnCard = true;
+        // The other one asks which command to send.
+        if (!offer.asksCommand)
+            std::erase_if(offers, [&offer](const Offer& each) { return each.action == offer.action; });
+    }
+    for (Offer& each : offers) {
+        each.isMore = true;
+        all.push_back(std::move(each));
+    }
+    offers = std::move(all);
 }
 
 std::vector<Offer> speedOffers(double present, const Words& words) {

@@ -158,6 +158,11 @@ void Page::touch() {
         said_.story = narrationOf(timeline_, timeline_.branch(), playback_.line(), maker_.book(), words_);
     else if (const raft::EventIndex step = isPlaying_ ? playback_.line().events : 0; step > 0)
         said_.story = narrationOf(timeline_, timeline_.branch(), step, maker_.book(), words_);
+    else if (look_.options.showsData && timeline_.moment().events > 0) {
+        said_.story = maker_.narration(false);
+        said_.story->headline =
+            narrationOf(timeline_, timeline_.branch(), playback_.line(), maker_.book(), words_).headline;
+    }
 }
 
 void Page::changeStructure() {

@@ -81,6 +81,9 @@ public:
 
     /// The caption and what just happened, as one text.
     [[nodiscard]] std::string sentence();
+    /// For the list of steps.
+    [[nodiscard]] raft::StoryBook& story() { return story_; }
+    [[nodiscard]] EventBook& book() { return maker_.book(); }
     /// The rule behind what just happened.
     [[nodiscard]] std::optional<RuleNote> rule();
 
@@ -176,6 +179,7 @@ private:
     PageSettings settings_;
     const Words& words_;
     SheetMaker maker_;
+    raft::StoryBook story_{timeline_};
     SheetLook look_;
     SheetWords said_;
     /// The narrated branch, and the event count at its end.

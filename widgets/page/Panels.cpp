@@ -6,7 +6,9 @@
 #include "raftcore/trace/LogSummary.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/panels/RulePage.h"
+#include "widgets/scene/words/FirstTries.h"
 #include "widgets/scene/words/PanelContent.h"
+#include "widgets/scene/words/StepList.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -95,6 +97,34 @@ Json rulesJson(const raft::Timeline& timeline, const Words& words) {
                               {"rules", std::move(rules)}});
     }
     return groups;
+}
+
+Json stepsJson(raft::StoryBook& story, EventBook& book, const raft::Timeline& timeline, raft::EventIndex shown,
+               const Words& words) {
+    const std::vector<ListedStep> steps = listedSteps(story, timeline, shown);
+    const raft::EventIndex now = timeline.moment().events;
+    Json json = Json::array();
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const raft::EventIndex end = i + 1 < steps.size() ? steps[i + 1].event : shown;
+        const bool isPresent = steps[i].event < now && now <= end;
+        Json events = Json::array();
+        for (const raft::EventIndex event :
+             isPresent ? eventsOfStep(timeline, steps[i].event, end) : std::vector<raft::EventIndex>())
+            events.push_back({{"event", event + 1}, {"text", words.headline(book.at(event).headline)}});
+        json.push_back({{"event", steps[i].event + 1},
+                        {"time", steps[i].time},
+                        {"text", words.say(steps[i].text)},
+                        {"isPresent", isPresent},
+                        {"events", std::move(events)}});
+    }
+    return json;
+}
+
+Json triesJson(const raft::Timeline& timeline, const Words& words) {
+    Json json{{"invitation", words.say(kInvitation)}, {"texts", Json::array()}, {"done", triesDoneIn(timeline)}};
+    for (const char* text : kTryTexts)
+        json["texts"].push_back(words.say(text));
+    return json;
 }
 
 Json clientsJson(const raft::Timeline& timeline, const Words& words) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/story/StoryBook.h"
 #include "widgets/page/Page.h"
 
 #include <nlohmann/json_fwd.hpp>
@@ -22,5 +23,12 @@ nlohmann::ordered_json clientsJson(const raft::Timeline& timeline, const Words& 
 nlohmann::ordered_json linesJson(const raft::Timeline& timeline, const std::string& summary);
 /// Every variable of a server, as Figure 2 lists them.
 nlohmann::ordered_json serverJson(const raft::Timeline& timeline, raft::ServerId server, const Words& words);
+
+/// The steps of the story. The latest one that has happened comes with its events.
+nlohmann::ordered_json stepsJson(raft::StoryBook& story, EventBook& book, const raft::Timeline& timeline,
+                                 raft::EventIndex shown, const Words& words);
+
+/// The things to try, and as bits those that the run shows to be done.
+nlohmann::ordered_json triesJson(const raft::Timeline& timeline, const Words& words);
 
 } // namespace scene

@@ -123,6 +123,16 @@ Json questionJson(const LessonQuestion& question) {
             {"skip", question.skip}};
 }
 
+Json thingCardJson(const ThingCard& card, const Id& thing) {
+    Json json{{"title", card.title}, {"facts", Json::array()}};
+    for (const ThingCard::Fact& fact : card.facts)
+        json["facts"].push_back({fact.name, fact.value});
+    if (card.delay)
+        json["link"] = {
+            {"ends", {thing.server, thing.peer}}, {"delay", *card.delay / 1'000}, {"longest", kLongestDelay / 1'000}};
+    return json;
+}
+
 Json cardJson(const LessonCard& card) {
     static constexpr std::array<const char*, 5> kRoles{"text", "request", "quiet", "heading", "reply"};
     Json lines = Json::array();
@@ -308,6 +318,8 @@ struct Answering {
         look.theme = themeOf(text(said, "theme"));
         look.options.textScale = std::clamp(number(said, "textScale", 1), 1.0, 3.0);
         look.options.reducedMotion = flag(said, "reducedMotion");
+        look.options.showsData = page().settings().offersAll && !link.lesson_;
+        look.options.keptCorner = number(said, "keptCorner");
         look.keptFree = std::clamp(number(said, "keptFree"), 0.0, look.size.height / 2);
         page().setLook(look);
     }
@@ -418,6 +430,8 @@ struct Answering {
                 return refuse(command.error().message());
             submit->command = std::move(*command);
         }
+        for (const raft::Action& each : offer.before)
+            page().act(each);
         refuse(page().act(action));
     }
     /// Passes the request's `verb` to the lesson, and answers with its card.
@@ -500,12 +514,21 @@ struct Answering {
             if (isAnswer || raft::isIntroduction(link.lesson_->run().guide().lesson()))
                 link.offers_.clear();
         }
+        // A lesson names the entries of the menu that it wants chosen.
+        const bool hasCards = page().look().options.showsData;
+        if (const auto card =
+                hasCards ? cardOf(page().timeline().present(), *id, link.words_, page().isPlaying()) : std::nullopt) {
+            addCard(link.offers_, *card);
+            answer["card"] = thingCardJson(*card, *id);
+        }
         if (link.questions_)
             answer["questions"] = link.questions_->about(page(), *id, link.words_);
         answer["offers"] = Json::array();
         for (const Offer& each : link.offers_)
-            answer["offers"].push_back(
-                {{"label", each.label}, {"asksCommand", each.asksCommand}, {"isMore", each.isMore}});
+            answer["offers"].push_back({{"label", each.label},
+                                        {"asksCommand", each.asksCommand},
+                                        {"isMore", each.isMore},
+                                        {"isOnCard", each.isOnCard}});
         place(*id);
     }
     void place(const Id& id) const {

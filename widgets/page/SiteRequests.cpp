@@ -117,12 +117,17 @@ struct SiteAnswering {
         }
         answer["error"] = "kind: there is no such kind of event";
     }
-    /// The content of a panel: `why`, `safety`, `rules`, `lines`, `clients`, or `server` for the selected one.
+    /// The content of a panel: `start`, `events`, `why`, `safety`, `rules`, `lines`, `clients`, or `server` for the
+    /// selected one.
     void panel() const {
         const raft::Timeline& timeline = page().timeline();
         const std::string name = text(said, "name");
         if (name == "why")
             answer["panel"] = whyJson(timeline, page().eventsTold(), link.words_);
+        else if (name == "start")
+            answer["panel"] = triesJson(timeline, link.words_);
+        else if (name == "events")
+            answer["panel"] = stepsJson(page().story(), page().book(), timeline, page().events(), link.words_);
         else if (name == "safety")
             answer["panel"] = safetyJson(timeline, link.summary_, link.words_);
         else if (name == "rules")

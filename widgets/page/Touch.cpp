@@ -77,6 +77,7 @@ std::string forTouch(const std::string& source) {
     // Listed so that they are translated. Each has a twin that says "click".
     static constexpr std::array kTapped{
         QT_TRANSLATE_NOOP("text", "Tap a server to act on it"),
+        QT_TRANSLATE_NOOP("text", "Tap the leader, and stop it"),
         QT_TRANSLATE_NOOP("text",
                           "Tap a server and stop it. What happens then becomes a branch of its own; this run stays."),
         QT_TRANSLATE_NOOP("text", "Nothing more happens until you act. Election timers are manual: tap a server and "

@@ -81,6 +81,16 @@ bool Session::act(const raft::Action& action) {
     return why.isEmpty();
 }
 
+void Session::actAll(const std::vector<raft::Action>& actions) {
+    for (const raft::Action& action : actions) {
+        const std::uint64_t before = timeline_.undoStack().revision();
+        if (!act(action))
+            return;
+        if (&action != &actions.front() && timeline_.undoStack().revision() != before)
+            continued_.insert(before);
+    }
+}
+
 raft::Expected<void> Session::addBranch(const std::function<raft::Expected<void>(raft::Timeline&)>& play) {
     const raft::Moment start = timeline_.moment();
     auto played = play(timeline_);

@@ -60,6 +60,8 @@ public:
     QString tryToAct(const raft::Action& action, const std::function<void()>& then = {});
     /// Like tryToAct, for callers that cannot show the reason: returns false and emits `refused` with it.
     bool act(const raft::Action& action);
+    /// Takes several actions as one edit, up to the first that is impossible.
+    void actAll(const std::vector<raft::Action>& actions);
     /// Lets `play` start a branch at the present moment and act in it, as one edit, and shows that branch's beginning.
     /// If `play` fails, the branch is taken back.
     raft::Expected<void> addBranch(const std::function<raft::Expected<void>(raft::Timeline&)>& play);

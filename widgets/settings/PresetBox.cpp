@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/settings/PresetBox.h"
 
+#include "widgets/scene/words/OrderWords.h"
+#include "widgets/text/Catalogue.h"
+
 // The first row stands for custom options.
 
 namespace raftarium {
@@ -8,8 +11,8 @@ namespace raftarium {
 PresetBox::PresetBox(QWidget* parent) : QComboBox(parent) {
     setObjectName(QStringLiteral("preset"));
     addItem(tr("custom"));
-    for (const char* name : raft::presetNames())
-        addItem(QString::fromLatin1(name));
+    for (std::size_t i = 0; i < raft::presetNames().size(); ++i)
+        addItem(QString::fromStdString(scene::presetWords(i, pictureWords())));
     connect(this, &QComboBox::activated, this, [this](int row) {
         if (row > 0)
             emit chosen(static_cast<std::size_t>(row - 1));

@@ -128,8 +128,9 @@ TEST(TestCommand, OneSituationIsRepeatedExplainedAndSaved) {
         .program = {lab.folder().toStdString()}, .situation = "contradicting-snapshot", .saved = lab.path("run.raft")};
     const auto [status, words] = testedWith(arguments);
     EXPECT_EQ(status, 1);
-    for (const char* part : {"Rule: InstallSnapshot, receiver 7", R"(Handler: InstallSnapshot \(raft1/raft.go:\d+\))",
-                             R"(1   1   1   1 .* before\n +\(1\) \(2\) \(2\)  1 .* after)", "0 of 1 situations"})
+    for (const char* part :
+         {"Rule: InstallSnapshot, receiver's rule 7", R"(Handler: InstallSnapshot \(raft1/raft.go:\d+\))",
+          R"(1   1   1   1 .* before\n +\(1\) \(2\) \(2\)  1 .* after)", "0 of 1 situations"})
         EXPECT_TRUE(words.contains(QRegularExpression(part))) << part << " in " << words.toStdString();
     const ProcessResult replayed = run({"simulate", arguments.saved});
     EXPECT_EQ(replayed.status, 0) << replayed.errors.toStdString();

@@ -398,35 +398,12 @@ TEST_F(PanelsTest, WhySaysWhatHappenedWithItsRule) {
     EXPECT_TRUE(find<QLabel>("whyRule")->isVisible());
 }
 
-TEST_F(PanelsTest, WhyHasTheSentenceOnlyWhileItDoesNotFitUnderTheStage) {
+TEST_F(PanelsTest, WhyLeadsWithWhatHappenedAndThenGivesTheRule) {
     chooseFromStage(serverId(1), {"Trigger election timeout"});
-    SentenceView& under = window().sentence();
-
-    for (const int width : {2400, 200, 2400}) {
-        waitForRefresh();
-        under.resize(width, under.height());
-        waitForRefresh();
-
-        ASSERT_EQ(under.isWhole(), width == 2400);
-        EXPECT_EQ(find<QLabel>("whySentence")->isVisible(), width == 200);
-    }
-}
-
-TEST_F(PanelsTest, WhyHasTheSentenceOnceLargerTextNoLongerFitsUnderTheStage) {
-    window().resize(1270, 900);
     waitForRefresh();
-    window().panels().bringUp("whyPanel");
-    chooseFromStage(serverId(1), {"Trigger election timeout"});
-    activate();
-    const auto* sentence = find<QLabel>("whySentence");
-    waitForRefresh();
-    ASSERT_FALSE(sentence->isVisible());
 
-    for (int larger = 0; larger < 6 && window().sentence().isWhole(); ++larger)
-        key(Qt::Key_Equal, Qt::ControlModifier);
-
-    ASSERT_FALSE(window().sentence().isWhole());
-    EXPECT_TRUE(tests::eventually([sentence] { return sentence->isVisible(); }));
+    ASSERT_TRUE(find<QLabel>("whySentence")->isVisible() && find<QLabel>("whyRule")->isVisible());
+    EXPECT_LT(find<QLabel>("whySentence")->y(), find<QLabel>("whyRule")->y());
 }
 
 TEST_F(PanelsTest, WhyHasTheSentenceWhileACaptionTakesItsPlace) {

@@ -162,16 +162,6 @@ TEST_F(CalmWindow, HasSixMenusWithAboutSixtyEntries) {
     EXPECT_LE(entries, 62);
 }
 
-TEST_F(CalmWindow, OneClickOnTheFirstPageStartsFiveServers) {
-    restart();
-    EXPECT_GE(find<QToolButton>("welcomeLanguage")->menu()->actions().size(), 3);
-    QTest::mouseClick(find<QPushButton>("welcomePlay"), Qt::LeftButton);
-
-    EXPECT_EQ(cluster().hosts().size(), 5U);
-    EXPECT_TRUE(window().player().isPlaying());
-    EXPECT_FALSE(window().welcome().isVisible());
-}
-
 TEST_F(CalmWindow, TheFirstWindowLeavesRoomForItsTitleBar) {
     QSettings().clear();
     QWidget first;
@@ -397,7 +387,7 @@ TEST_F(RowsInWindow, AcceptingEntriesCitesTheSectionOnReplication) {
                                   window().workspace().book, {});
     }
 
-    EXPECT_EQ(told.rule, "AppendEntries, receiver 2 · §5.3");
+    EXPECT_EQ(told.rule, "AppendEntries, receiver's rule 2 · §5.3");
 }
 
 } // namespace raftarium

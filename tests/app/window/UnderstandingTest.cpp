@@ -98,7 +98,7 @@ protected:
 
 TEST_F(UnderstandingTest, PlaybackStopsWhereAPromiseOfRaftIsBroken) {
     openScenario("without-the-vote-on-disk");
-    EXPECT_EQ(safe(), "✓ safe");
+    EXPECT_EQ(safe(), "✓ Safety holds");
     window().player().setSpeed(2);
 
     key(Qt::Key_Space);
@@ -170,7 +170,7 @@ TEST_F(UnderstandingTest, TheCardOfAViolationLeadsToItsWitnessesAndRunsWithTheRu
     EXPECT_EQ(session().timeline().tree().branches().size(), 2U);
     session().seek(session().timeline().history().known());
     EXPECT_TRUE(session().violations().empty());
-    EXPECT_EQ(safe(), "✓ safe");
+    EXPECT_EQ(safe(), "✓ Safety holds");
     EXPECT_GE(cluster().now(), end - 1'000'000) << "what was done later is repeated";
 }
 
@@ -178,7 +178,7 @@ TEST_F(UnderstandingTest, AnswersThatCouldNotBeCheckedAreNotCalledSafe) {
     window().files().open(QString(tests::dataFolder()) + "/too-many-orders.raft");
     session().seek(session().timeline().history().known());
     waitForRefresh();
-    EXPECT_EQ(safe(), "? safe");
+    EXPECT_EQ(safe(), "? Safety unknown");
 
     find<QAction>("safe")->trigger();
     waitForRefresh();

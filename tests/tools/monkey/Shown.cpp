@@ -52,18 +52,16 @@ static QString wordsOf(const scene::Picture& picture, const Describe& describe) 
     return words.join(u'\n') + QStringLiteral("\npicture %1").arg(key, 0, 16);
 }
 
-/// The labels in Why that show something of the run. Its sentence also counts if it stands under the stage instead,
-/// which depends on how wide the panels happen to be.
-static QString labelsIn(const QWidget& panel, const raftarium::SentenceView& under) {
+/// The labels in Why that show something of the run.
+static QString labelsIn(const QWidget& panel) {
     QStringList words;
     const auto* searched = panel.findChild<QWidget*>(QStringLiteral("whyAnswers"));
     for (const auto* label : panel.findChildren<QLabel*>()) {
         // Searches answer in real time, which the monkey does not wait for.
         if (searched && searched->isAncestorOf(label))
             continue;
-        const bool isUnderStage = label->objectName() == u"whySentence" && under.isVisible() && under.isWhole();
         // Labels about the selection are not compared.
-        if ((label->isVisibleTo(&panel) || isUnderStage) && !label->text().isEmpty() &&
+        if (label->isVisibleTo(&panel) && !label->text().isEmpty() &&
             label->objectName() != QStringLiteral("whyForetold"))
             words += label->text();
     }
@@ -128,7 +126,7 @@ QMap<QString, QString> shownBy(raftarium::MainWindow& window) {
     }
     for (auto* why : window.findChildren<raftarium::WhyPanel*>()) {
         if (why->isVisible())
-            shown[QStringLiteral("why")] = labelsIn(*why, window.sentence());
+            shown[QStringLiteral("why")] = labelsIn(*why);
     }
     for (auto* strip : window.findChildren<raftarium::TimelineView*>()) {
         strip->grab();

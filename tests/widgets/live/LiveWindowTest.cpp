@@ -126,7 +126,7 @@ TEST_F(LiveWindow, AStudentFindsAMistakeFixesItAndSeesItPass) {
     pressTool("testIt");
     ASSERT_EQ(finishSituations().findings().size(), 1U);
     EXPECT_TRUE(find<QListWidget>("situations")->item(0)->text().startsWith("× S1 votes for S2 in term 1"));
-    EXPECT_TRUE(find<QLabel>("failureRule")->text().startsWith("RequestVote, receiver 2"));
+    EXPECT_TRUE(find<QLabel>("failureRule")->text().startsWith("RequestVote, receiver's rule 2"));
     EXPECT_EQ(find<QLabel>("failureCost")->text(), "A promise was broken: Election Safety did not hold.");
     EXPECT_TRUE(find<QLabel>("failureHandler")->text().startsWith("Handler: RequestVote (raft/raft.go:"));
     EXPECT_GE(window().findChildren<QWidget*>("storyFrame").size(), 4);
@@ -153,7 +153,7 @@ TEST_F(LiveWindow, AStudentFindsAMistakeFixesItAndSeesItPass) {
     EXPECT_TRUE(status().startsWith("The failure did not come again.")) << status().toStdString();
     EXPECT_TRUE(session().timeline().tree().bookmarks().empty());
     EXPECT_TRUE(session().timeline().history().safety().holds());
-    EXPECT_EQ(find<QAction>("safe")->text(), "✓ safe");
+    EXPECT_EQ(find<QAction>("safe")->text(), "✓ Safety holds");
     pressTool("testIt");
     EXPECT_TRUE(finishSituations().failed().empty());
     EXPECT_TRUE(find<QLabel>("testHeading")->text().startsWith("All "));
@@ -178,7 +178,7 @@ TEST_F(LiveWindow, ASnapshotIsTakenByHandSentAndSaved) {
     take(raft::action::Restart{behind});
     click(scene::snapshotId(behind));
     EXPECT_EQ(host(behind).compactedLog().baseIndex(), 2U);
-    EXPECT_EQ(find<QAction>("safe")->text(), "✓ safe");
+    EXPECT_EQ(find<QAction>("safe")->text(), "✓ Safety holds");
     ASSERT_EQ(window().document().save(lab.path("run.raft")), "");
     window().files().open(lab.path("run.raft"));
     EXPECT_TRUE(window().document().differences().isEmpty());

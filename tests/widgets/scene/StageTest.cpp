@@ -129,11 +129,10 @@ TEST_F(StageTest, StoppedAndPausedServersLookIt) {
     act(raft::action::Stop{2});
     act(raft::action::Pause{3});
     const Picture picture = draw();
-    const auto stopped = shown(picture, LayerKind::timers, serverId(2));
     const auto paused = shown(picture, LayerKind::timers, serverId(3));
 
-    EXPECT_EQ(stopped.size(), 2U) << "a cross is two strokes";
-    EXPECT_EQ(stopped[0].stroke.color, theme.danger);
+    EXPECT_EQ(shown(picture, LayerKind::bodies, serverId(2)).front().fill, theme.window) << "it is grey";
+    EXPECT_TRUE(shown(picture, LayerKind::timers, serverId(2)).empty()) << "a cross means a lost message";
     EXPECT_EQ(std::count_if(paused.begin(), paused.end(),
                             [](const Primitive& p) { return std::holds_alternative<Box>(p.shape); }),
               2);

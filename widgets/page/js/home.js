@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The first page: lessons, scenarios by subject, the reader's own runs, and a new cluster.
+// The library: lessons, scenarios by subject, the reader's own runs, and a new cluster.
 
 import { button, element, find, plain } from "./elements.js";
 import * as store from "./keeping.js";
@@ -166,13 +166,14 @@ function drawPreview() {
 /** Asks for the cluster that a run of one's own begins with. */
 function askCluster() {
   if (find("home").classList.contains("listing")) show({ subject: "lessons" });
-  const fields = { servers: [1, 3, 5, 7, 9], preset: library.presets, clients: [0, 1, 3, 10], load: [0, 5, 20, 100], weather: ["calm", "rough", "storm"] };
+  const fields = { servers: [1, 3, 5, 7, 9], preset: library.presets.map(([name]) => name), clients: [0, 1, 3, 10], load: [0, 5, 20, 100], weather: ["calm", "rough", "storm"] };
   const usual = { servers: 5, clients: 0, load: 0 };
   const inputs = Object.entries(fields).map(([name, values]) => {
     const label = plain("label", "", say(name));
     const select = document.createElement("select");
     select.id = "new-" + name;
-    for (const value of values) select.add(new Option(say(String(value)), String(value), false, value === usual[name]));
+    const textOf = value => name === "preset" ? `${translated(new Map(library.presets).get(value))} (${value})` : say(String(value));
+    for (const value of values) select.add(new Option(textOf(value), String(value), false, value === usual[name]));
     label.append(select);
     return label;
   });
@@ -181,7 +182,7 @@ function askCluster() {
     const cluster = { servers: Number(value("servers")), seed: Math.floor(Math.random() * 1e9), preset: value("preset"), weather: value("weather") };
     const load = { rate: Number(value("load")), clients: Number(value("clients")) };
     if (load.rate || load.clients) cluster.load = load;
-    site.play(JSON.stringify({ format: "raftarium", version: "1.0", cluster, actions: [] }), say("clusterOf", cluster.servers)) && ask("play");
+    site.beginCluster(cluster, undefined, true);
   }, "usual");
   find("detail").replaceChildren(plain("h2", "", say("newCluster")), ...inputs, choicesOf(start));
   // On a phone, a list that gets the focus opens at once.

@@ -7,6 +7,7 @@
  * @property {string} title
  * @property {any} source What to open: a shipped `lesson` or `scenario`, the `introduction`, a `text`, or the `files` of a log.
  * @property {any} [place] As the program tells it.
+ * @property {any} [cluster] Of a free cluster: what it began with, as in a file.
  * @property {string} [tab] The panel that is open.
  * @property {string} [entry] The id of the library's entry that the run shows.
  * @property {string} [search] The words that found that entry.
@@ -63,7 +64,7 @@ export function forget(id) {
 /** Makes room for a run. Runs that were only watched go first, and none of them displaces one that was changed. */
 function tidy(visit) {
   const others = all().filter(each => each.id !== visit.id && !each.id.startsWith("lesson"));
-  const isRepeated = each => !each.isChanged && each.address === visit.address;
+  const isRepeated = each => !each.isChanged && (each.address === visit.address || Boolean(each.cluster && visit.cluster && !each.isOwn));
   const runs = others.filter(each => !isRepeated(each)).sort((a, b) => Number(b.isChanged === true) - Number(a.isChanged === true));
   const tooMany = runs.slice(mostRuns - 1).filter(each => visit.isChanged || !each.isChanged);
   for (const each of [...others.filter(isRepeated), ...tooMany]) forget(each.id);

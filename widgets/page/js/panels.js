@@ -2,14 +2,16 @@
 // The panels with text beside the stage. Upright, their tabs are the lowest row of the page, and the open one lies between the
 // stage and its buttons, in room of a fixed height that the picture keeps free: whatever it says, no button moves.
 
-import { button, element, find } from "./elements.js";
+import { noteTries, showSize, startPanel } from "./cluster.js";
+import { button, element, find, plain } from "./elements.js";
+import { kept } from "./keeping.js";
 import { say } from "./library.js";
 import { links } from "./paper.js";
 import { ask, look, now, site } from "./player.js";
 import { peek } from "./program.js";
 import { closeSheet, sheet } from "./sheets.js";
 
-const names = ["lines", "why", "server", "logs", "rules", "safety", "clients", "spaceTime"];
+const names = ["lines", "start", "events", "why", "server", "logs", "rules", "safety", "clients", "spaceTime"];
 /** The open one; none, where it can be closed. */
 export let tab = "why";
 /** What the panel was last asked for, and what it shows. */
@@ -29,7 +31,17 @@ const rule = each => {
   return made;
 };
 
+const leadingTo = (kind, { event, text }) => button(text, () => ask("seek", { event }), kind);
+const step = each => {
+  const made = leadingTo(each.isPresent ? "step lit" : "step", each);
+  made.prepend(plain("small", "", (each.time / 1e6).toLocaleString(document.documentElement.lang, { minimumFractionDigits: 2, maximumFractionDigits: 2 }) + " s"));
+  // While it plays, the events would push the steps out of sight.
+  return [made, ...now().isPlaying ? [] : each.events.map(event => leadingTo("event", event))];
+};
+
 const pictures = {
+  start: said => startPanel(said, () => { tabNamed("start").hidden = true; open("events"); }),
+  events: said => said.length ? said.flatMap(step) : [paragraph(say("noSteps"))],
   why: said => [paragraph(said.sentence || say("nothingYet")), ...said.more.map(each => paragraph(each)),
     ...(said.changes.length ? [table(said.changes.map(each => row(each)))] : []), ...said.rules.map(rule)],
   lines: said => said ? [...(said.headline ? [element("p", "", [[said.headline, true]])] : []), paragraph(said.summary),
@@ -52,6 +64,7 @@ const pictures = {
   clients: said => said.length ? [table(said.map(each => row([each.command, each.text])))] : [paragraph(say("noClients"))],
 };
 
+const tabNamed = name => find("tabs").querySelector(`[data-panel=${name}]`);
 const isOneColumn = () => matchMedia("(max-width: 60em) and (orientation: portrait), (max-width: 35em)").matches;
 
 /** What is drawn: beside the stage the logs, where there is room, or what is asked for. */
@@ -68,10 +81,10 @@ export function layout() {
   text.hidden = isOneColumn() && !pictures[tab];
   for (const each of find("tabs").children) each.setAttribute("aria-selected", String(each.dataset.panel === tab));
   peek("parts", { parts: parts(), logsFirst: tab === "logs" });
-  return { keptFree: isOneColumn() ? text.offsetHeight : 0 };
+  return { keptFree: isOneColumn() ? text.offsetHeight : 0, keptCorner: showSize() };
 }
 
-function open(name) {
+export function open(name) {
   tab = name;
   seen = shown = "";
   find("panelText").scrollTop = 0;
@@ -80,9 +93,10 @@ function open(name) {
 }
 
 /** Chooses the panel for a run that is about to be shown. A small phone needs its room for the stage. */
-export function reset(isLog, wanted) {
-  find("tabs").querySelector("[data-panel=lines]").hidden = !isLog;
-  const isPossible = wanted === "" || (names.includes(wanted) && (isLog || wanted !== "lines"));
+export function reset(isLog, wanted, isFree) {
+  tabNamed("lines").hidden = !isLog;
+  tabNamed("start").hidden = !isFree || kept("start") === "closed";
+  const isPossible = wanted === "" || (names.includes(wanted) && !tabNamed(wanted).hidden);
   tab = isPossible ? wanted : isLog ? "lines" : isOneColumn() && innerHeight < 44 * parseFloat(getComputedStyle(document.body).fontSize) ? "" : "why";
   seen = shown = "";
 }
@@ -98,18 +112,21 @@ export function refresh(moment, what) {
   if (moment.lesson) return;
   const text = find("panelText"), isDue = !moment.isPlaying || performance.now() > drawn + 500;
   const event = moment.isPlaying && tab === "why" ? moment.sentence : moment.event;
-  const wanted = [event, moment.branch, moment.broken, moment.isUnknown, moment.selected, tab].join();
+  const wanted = [event, moment.branch, moment.broken, moment.isUnknown, moment.selected, moment.isPlaying, tab].join();
+  if (what !== "moment" && !tabNamed("start").hidden) noteTries(peek("panel", { name: "start" }).panel.done);
   if (what !== "moment" && isOneColumn()) text.style.marginBottom = find("canvas").clientHeight - peek("free").bottom + "px";
   // A button that is replaced under a finger loses its tap.
   if (wanted === seen || !isDue || (isPressed && moment.isPlaying)) return;
   seen = wanted;
   drawn = performance.now();
-  const said = pictures[tab] ? peek("panel", { name: tab }).panel : null, key = tab + JSON.stringify(said);
+  const said = pictures[tab] ? peek("panel", { name: tab }).panel : null;
+  if (tab === "start") said.done = noteTries(said.done);
+  const key = tab + (tab === "events" && moment.isPlaying) + JSON.stringify(said);
   if (key === shown) return;
   shown = key;
   text.replaceChildren(...pictures[tab]?.(said) ?? []);
   // The line that is told now stands in the middle.
-  const line = text.querySelector(".line.lit");
+  const line = text.querySelector(".line.lit, .step.lit");
   if (line) text.scrollTop += line.getBoundingClientRect().top - text.getBoundingClientRect().top - text.clientHeight / 2;
 }
 

@@ -77,16 +77,28 @@ function draw(where = canvas) {
 export function listenToLine(isWanted, take) {
   /** @type {number[]} */
   let line = [];
-  // The click that ends the line is none on what lies there.
-  let isEnding = false;
+  // The click that ends the line is none on what lies there. After a finger has drawn one, no click comes.
+  let isEnding = false, wasPlaying = false;
   const listen = event => {
+    if (event.type === "pointerdown") isEnding = false;
     if (event.type === "click" ? !isEnding : !isWanted()) return;
     isEnding = false;
     event.stopImmediatePropagation();
     event.preventDefault();
-    if (event.type === "pointerdown") { line = [event.offsetX, event.offsetY]; canvas.setPointerCapture(event.pointerId); ask("pause"); }
-    else if (event.type === "pointermove" && line.length) { line.push(event.offsetX, event.offsetY); draw(); painter.paintLine(line); }
-    else if (event.type === "pointerup" && line.length) { isEnding = take(line); line = []; }
+    if (event.type === "pointerdown") {
+      line = [event.offsetX, event.offsetY];
+      canvas.setPointerCapture(event.pointerId);
+      wasPlaying = moment.isPlaying;
+      ask("pause");
+    } else if (event.type === "pointermove" && line.length) {
+      line.push(event.offsetX, event.offsetY);
+      draw();
+      painter.paintLine(line);
+    } else if (event.type === "pointerup" && line.length) {
+      isEnding = take(line);
+      line = [];
+      if (wasPlaying) ask("play");
+    }
   };
   for (const kind of ["pointerdown", "pointermove", "pointerup", "click"]) canvas.addEventListener(kind, listen, true);
 }
@@ -122,7 +134,7 @@ let opener = null, besides = null, isHeld = false;
 const isBoxOpen = () => boxes.some(id => !find(id).hidden);
 
 /** Closes what is open; a run that was held meanwhile goes on. */
-function close() {
+export function close() {
   const hadFocus = boxes.some(id => find(id).contains(document.activeElement));
   for (const id of boxes) find(id).hidden = true;
   if (hadFocus) (opener?.isConnected ? opener : canvas).focus({ preventScroll: true });
@@ -175,7 +187,9 @@ export function offer(answer, byKey) {
   if (!answer.offers?.length && !questions.length) return;
   const isLong = answer.offers.some(each => each.isMore);
   find("menu").replaceChildren(...answer.offers.map((each, number) => {
-    const made = button(each.label, () => each.asksCommand ? askCommand(number, answer.place) : take(number, answer.place));
+    const act = () => !each.asksCommand ? take(number, answer.place)
+      : each.isOnCard && site ? site.send(command => take(number, answer.place, command)) : askCommand(number, answer.place);
+    const made = button(each.label, act, each.isOnCard ? "onCard" : "");
     made.hidden = each.isMore;
     made.setAttribute("role", "menuitem");
     return made;
@@ -186,9 +200,13 @@ export function offer(answer, byKey) {
   for (const each of questions) {
     const made = button(each.label, () => { close(); site.pose(each); });
     made.setAttribute("role", "menuitem");
+    made.hidden = Boolean(answer.card);
     find("menu").insertBefore(made, next ?? null);
   }
-  if (isLong) {
+  find("menu").classList.toggle("card", Boolean(answer.card));
+  find("menu").setAttribute("role", answer.card ? "dialog" : "menu");
+  if (answer.card) site?.dressCard(find("menu"), answer.card, settle);
+  else if (isLong) {
     const more = button("…", () => {
       more.remove();
       for (const each of find("menu").children) each.hidden = false;
@@ -198,15 +216,15 @@ export function offer(answer, byKey) {
     find("menu").append(more);
   }
   const menu = open("menu", answer.place);
-  if (byKey) menu.firstChild.focus();
+  if (byKey) menu.querySelector("button")?.focus();
 }
 
 /** Does what was chosen in the menu. A run that it held goes on only afterwards: the answer to a question belongs to this moment. */
-function take(number, place) {
+function take(number, place, command = "") {
   const wasHeld = isHeld, before = moment;
   isHeld = false;
   close();
-  const answer = ask("take", { offer: number });
+  const answer = ask("take", { offer: number, command });
   if (answer.rule) {
     offer({ ...answer, place });
     isHeld = wasHeld;
@@ -214,6 +232,7 @@ function take(number, place) {
     // The reader has not gone back, and the lesson has not taken over.
     ask("play");
   }
+  return answer;
 }
 
 function askCommand(number, place) {
@@ -236,7 +255,7 @@ function askForLeader() {
   const rank = server => server.role === "leader" && !server.stopped ? server.currentTerm : -1;
   const leader = ask("state").state.servers.reduce((one, other) => rank(other) > rank(one) ? other : one);
   const answer = ask("select", { server: leader.id });
-  const number = answer.offers?.findIndex(each => each.asksCommand) ?? -1;
+  const number = answer.offers?.findIndex(each => each.asksCommand && !each.isOnCard) ?? -1;
   if (number >= 0) askCommand(number, answer.place);
 }
 
@@ -276,10 +295,11 @@ function onKey(event) {
   // A sheet of the page around this one lies over it.
   if (find("player").hidden || document.querySelector(".sheet")) return;
   if (event.key === "Escape") return lesson?.isIntroduced() && !isBoxOpen() ? site?.afterIntroduction.leave() : close();
-  const step = { ArrowDown: "nextSibling", ArrowUp: "previousSibling" }[event.key];
-  if (step && find("menu").contains(event.target)) {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (step && find("menu").contains(event.target) && event.target.tagName === "BUTTON") {
     event.preventDefault();
-    event.target[step]?.focus();
+    const buttons = [...find("menu").querySelectorAll("button")].filter(each => !each.hidden);
+    buttons[buttons.indexOf(event.target) + step]?.focus();
     return;
   }
   // A Mac undoes with Cmd; all other keys with Cmd are the browser's.

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The whole program as one page. It leads between the first page, lessons and runs, and has the bar above the stage.
+// The whole program as one page. It leads between the library, lessons and runs, and has the bar above the stage.
 //
 // Each lesson or run that the reader opens is a visit (keeping.js), and an entry of the browser's history that names it. So Back,
 // Forward and a reload all do the same: they open the visit as it was kept. An entry without one opens what its address says.
 
+import * as cluster from "./cluster.js";
 import { button, element, find } from "./elements.js";
 import * as explaining from "./explain.js";
 import * as home from "./home.js";
@@ -11,7 +12,7 @@ import * as store from "./keeping.js";
 import { library, loadLibrary, say, setLanguage, translated, words } from "./library.js";
 import * as panels from "./panels.js";
 import * as paper from "./paper.js";
-import { ask, listenToLine, now, obeyAddress, offer, openRun } from "./player.js";
+import { ask, listenToLine, look, now, obeyAddress, offer, openRun } from "./player.js";
 import * as practice from "./practice.js";
 import { peek } from "./program.js";
 import * as questions from "./questions.js";
@@ -20,7 +21,7 @@ import { closeSheet, notice, sheet } from "./sheets.js";
 
 /** @typedef {import("./keeping.js").Visit} Visit */
 
-let language = "en", isDrawing = false;
+let language = "en", isDrawing = false, lastCluster = "";
 /** @type {Visit | null} What the program has open; nothing on the first page. */
 let visit = null;
 /** @type {any} The log that is open: its files, and the text of a file that says what its lines mean. */
@@ -131,6 +132,7 @@ function show(next) {
     leave();
     home.hide();
     visit = next;
+    if (next.cluster) lastCluster = next.id;
     isDue = true;
     document.title = next.title + " – Raftarium";
     find("runTitle").textContent = next.title;
@@ -138,7 +140,8 @@ function show(next) {
   const answer = openRun(text, { words, ...more }, opened => {
     arrive();
     if (opened.isLog) log = { files, mapping: source.mapping ?? "", isExplained: opened.isExplained };
-    panels.reset(opened.isLog === true, next.tab);
+    panels.reset(opened.isLog === true, next.tab, Boolean(next.cluster));
+    find("order").placeholder = next.cluster && !next.isChanged ? "set x 1" : "set x 4";
     if (next.entry) paper.showBar(paper.entryOf(next.entry), next.search);
     if (next.place) peek("resume", { place: next.place });
     if (next.layout) peek("layout", { name: next.layout });
@@ -254,6 +257,8 @@ async function obey() {
   const state = history.state ?? {}, kept = state.visit && store.visitOf(state.visit);
   try {
     if (kept) return show(kept.source.lesson ? { ...kept, title: translated(lessonOf(kept.source.lesson).title) } : kept);
+    // Somebody who arrives without an address gets a running cluster. The library is an entry that the page has made.
+    if (!location.hash && !history.state) return cluster.beginUsual(true);
     await go(location.hash, state);
   } catch (error) {
     showHome();
@@ -339,6 +344,8 @@ export function refresh(moment, what) {
   safe.classList.toggle("broken", isBroken);
   if (what !== "moment") for (const each of find("runTools").children) each.disabled = !isPossible(each.dataset.tool);
   panels.refresh(moment, what);
+  // Its place is free only in the ring.
+  if (visit?.cluster && find("size").hidden === (moment.layout === "ring") && what !== "look") look();
 }
 
 /** Begins or ends drawing the line that parts the servers. */
@@ -363,10 +370,7 @@ function showKeys() {
 /** Sends a command to the leader. */
 function order(event) {
   // While Chinese is being typed, Enter chooses the characters.
-  if (event.key !== "Enter" || event.isComposing) return;
-  const input = find("order");
-  const answer = ask("act", { action: { do: "submit", server: "leader", command: input.value || input.placeholder } });
-  answer.error ? notice(answer.error) : input.value = "";
+  if (event.key === "Enter" && !event.isComposing) cluster.sendToLeader();
 }
 
 /** Goes on to the next event of a kind. */
@@ -407,8 +411,8 @@ function dress() {
   find("languages").replaceChildren(...Object.keys(library.languages).filter(tag => tag !== language).map(languageButton));
   find("runTools").replaceChildren(...toolButtons(""));
   find("order").placeholder = "set x 4";
-  for (const [id, text] of [["share", "share"], ["commandTitle", "command"], ["submit", "submit"]]) find(id).textContent = say(text);
-  for (const [id, label] of [["more", "more"], ["order", "order"], ["toHome", "home"], ["keys", "keys"], ["lesson", "aLesson"], ["things", "things"]])
+  for (const [id, text] of [["toHome", "library"], ["toCluster", "toCluster"], ["send", "send"], ["share", "share"], ["commandTitle", "command"], ["submit", "submit"]]) find(id).textContent = say(text);
+  for (const [id, label] of [["more", "more"], ["order", "order"], ["keys", "keys"], ["lesson", "aLesson"], ["things", "things"]])
     find(id).setAttribute("aria-label", say(label));
   panels.dress();
 }
@@ -437,6 +441,8 @@ export async function run() {
   sharing.listen();
   dress();
   find("toHome").onclick = () => goHome();
+  find("toCluster").onclick = () => lastCluster ? reopen(lastCluster) : cluster.beginUsual();
+  find("send").onclick = cluster.sendToLeader;
   find("more").onclick = () => sheet(...toolButtons("wide"));
   find("keys").onclick = showKeys;
   find("safe").onclick = panels.showSafety;
@@ -452,7 +458,9 @@ export async function run() {
   offerOffline();
 }
 
-export const layout = () => find("player").matches(".explaining, .taught") ? {} : panels.layout();
+export const layout = () => find("player").matches(".explaining, .taught") ? { keptCorner: cluster.showSize() } : panels.layout();
+export const openPanel = panels.open;
+export { begin as beginCluster, dressCard, send } from "./cluster.js";
 export const open = text => sharing.openText(String(text), say("sharedRun"));
 export { link } from "./sharing.js";
 export { pose, prove } from "./questions.js";

@@ -16,6 +16,17 @@ inline raft::Action stopOrRestart(const raft::Host& host) {
     return host.stopped ? raft::Action(raft::action::Restart{host.id()}) : raft::action::Stop{host.id()};
 }
 
+/// Drops the messages that a server has in flight, and then stops it.
+inline std::vector<raft::Action> stopLosingMessages(const raft::Cluster& cluster, raft::ServerId server) {
+    std::vector<raft::Action> actions;
+    for (const raft::InFlight& each : cluster.inFlight()) {
+        if (each.message->from == server)
+            actions.emplace_back(raft::action::Drop{{each.id, {}, 0, 0}});
+    }
+    actions.emplace_back(raft::action::Stop{server});
+    return actions;
+}
+
 inline raft::Action pauseOrResume(const raft::Host& host) {
     return host.paused ? raft::Action(raft::action::Resume{host.id()}) : raft::action::Pause{host.id()};
 }

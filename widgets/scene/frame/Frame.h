@@ -118,6 +118,11 @@ struct ViewOptions {
     bool hideHeartbeats = false;
     /// Shows the keys and values of each server's state machine beside it.
     bool showKeys = false;
+    /// For somebody who plays: each server in the ring shows the value that it changed last, and entries their
+    /// commands.
+    bool showsData = false;
+    /// The height of a control that lies over the upper left corner. The texts there begin below it.
+    double keptCorner = 0;
     /// Shows what is committed in the cluster in the upper left corner.
     bool committedRow = true;
     /// Makes the strip linear in time even for a log.

@@ -101,6 +101,14 @@ Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, con
     texts.brief = line.brief.empty() ? std::string() : words.say(line.brief);
     texts.events = line.events;
     texts.isStory = true;
+    if (line.text.empty())
+        return texts;
+    texts.headline = words.say({line.text.source.c_str(), line.text.arguments});
+    if (texts.sentence.starts_with(texts.headline))
+        texts.reason = texts.sentence.substr(
+            std::min(texts.sentence.size(), texts.sentence.find_first_not_of(' ', texts.headline.size())));
+    else
+        texts.headline = texts.sentence;
     return texts;
 }
 

@@ -27,6 +27,10 @@ struct Narration {
     raft::EventIndex events = 0;
     /// True if the sentence is a step of the story, which is worth smaller letters.
     bool isStory = false;
+    /// The story's first sentence, for where there are two lines. Below it stands the rest of the story's step, or else
+    /// the sentence of the event.
+    std::string headline{};
+    std::string reason{};
 
     friend bool operator==(const Narration&, const Narration&) = default;
 };

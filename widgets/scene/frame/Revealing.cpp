@@ -10,18 +10,6 @@ namespace scene {
 /// Until terms are revealed, everything has the colour of the first term.
 static constexpr raft::Term kOnlyTerm = 1;
 
-/// "x = 5": the first key of a server's store; empty if it has none, or is down.
-static std::string valueOf(const raft::Host& host) {
-    std::string text;
-    if (host.stopped)
-        return text;
-    host.store.keys().forEach([&text](const std::string& key, const std::string& value) {
-        if (text.empty())
-            text.append(key).append(" = ").append(value);
-    });
-    return text;
-}
-
 static void hideTerms(StageFacts& facts) {
     for (ServerFact& server : facts.servers) {
         server.isTermShown = false;
@@ -60,7 +48,7 @@ static void hideNetwork(StageFacts& facts) {
 void showOnly(const raft::Reveals& revealed, const raft::Cluster& cluster, StageFacts& facts) {
     const auto isHidden = [&revealed](raft::Reveal each) { return revealed.count(each) == 0; };
     for (ServerFact& server : facts.servers) {
-        server.value = valueOf(*cluster.findHost(server.id));
+        server.value = latestValueOf(*cluster.findHost(server.id));
         server.keys.clear();
         server.witnesses.clear();
         // Who voted for whom matters only during the first election.

@@ -158,6 +158,8 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     fact.disk = {host.diskState == raft::DiskState::full, slowWrite(frame.cluster, host)};
     if ((frame.options.showKeys || frame.options.lesson.showsValues) && !host.stopped)
         fact.keys = keysOf(host.store);
+    else if (frame.options.showsData && !frame.options.hasRows() && !frame.options.hasRoles())
+        fact.data = latestValueOf(host);
     fact.differs = frame.differing.contains(host.id());
     for (std::size_t i = 0; i < frame.witnesses.size(); ++i) {
         if (frame.witnesses[i].server == host.id())
@@ -528,6 +530,34 @@ StageFacts factsOf(const Frame& frame) {
     if (frame.options.lesson.reveals)
         showOnly(*frame.options.lesson.reveals, cluster, facts);
     return facts;
+}
+
+std::string latestValueOf(const raft::Host& host) {
+    constexpr raft::Index kMostLookedAt = 20;
+    constexpr std::size_t kLetters = 12;
+    if (host.stopped || host.store.keys().empty())
+        return {};
+    const auto written = [](const std::string& key, const std::string& value) {
+        return raft::shortened(raft::printable(key), kLetters) + " = " +
+               raft::shortened(raft::printable(value), kLetters);
+    };
+    const raft::ServerState& state = host.server.state();
+    const raft::Log& log = state.persistent.log;
+    for (raft::Index index = state.lastApplied; log.has(index) && state.lastApplied - index < kMostLookedAt; --index) {
+        const raft::Command* command = log.at(index).command();
+        if (!command || (command->kind != raft::CommandKind::set && command->kind != raft::CommandKind::compareAndSet))
+            continue;
+        // It can have failed, or the key can have been deleted since.
+        if (const raft::Result now = host.store.read(command->key);
+            now.kind == raft::ResultKind::value && now.value.text() == command->value)
+            return written(command->key, command->value);
+    }
+    std::string first;
+    host.store.keys().forEach([&](const std::string& key, const std::string& value) {
+        if (first.empty())
+            first = written(key, value);
+    });
+    return first;
 }
 
 } // namespace scene

@@ -138,6 +138,8 @@ struct ServerFact {
     std::string blockedKind{};
     /// The first keys of its state machine with their values, "x 7, y 8"; empty where they are not shown.
     std::string keys{};
+    /// The value that it changed last, "x = 1"; empty if it has none, or where that is not shown.
+    std::string data{};
     /// In an introduction, the value that represents the server: "x = 5", or nothing. None on any other stage.
     std::optional<std::string> value{};
     bool isTermShown = true;
@@ -154,6 +156,9 @@ struct ServerFact {
 
     friend bool operator==(const ServerFact&, const ServerFact&) = default;
 };
+
+/// "x = 1": the key that a server has changed last, with its value. Empty if it has none, or is stopped.
+std::string latestValueOf(const raft::Host& host);
 
 /// The stage shows at most this many entries from the end of a log.
 inline constexpr std::size_t kMostTailEntries = 8;

@@ -94,6 +94,15 @@ public:
         drawMatchSign(sketch_, middle.x + 14 * unit_, middle.y - 13 * unit_, middle.y + 13 * unit_, 6 * unit_);
     }
 
+    void cutLink(const Rect& place) const {
+        const Stroke bar{sketch_.theme().danger, 2.2 * unit_, {}};
+        for (const double side : {-1.0, 1.0}) {
+            const Point end = place.center() + Point{side * 7 * unit_, 0};
+            sketch_.line(end, end + Point{side * 22 * unit_, 0}, {bar.color, bar.width, {5 * unit_, 5 * unit_}});
+            sketch_.line(end - Point{0, 7 * unit_}, end + Point{0, 7 * unit_}, bar);
+        }
+    }
+
     void partition(const Rect& place) const {
         const Rect box = cellIn(place);
         std::vector<Point> line;
@@ -287,6 +296,8 @@ const std::vector<Group> kSamples{
     {QT_TRANSLATE_NOOP("text", "Network and time"),
      {{&Samples::partition, QT_TRANSLATE_NOOP("text", "Partition"),
        QT_TRANSLATE_NOOP("text", "nothing gets through; the smaller side is shaded")},
+      {&Samples::cutLink, QT_TRANSLATE_NOOP("text", "Cut link"),
+       QT_TRANSLATE_NOOP("text", "no message passes between its two ends")},
       {&Samples::manualTimer, QT_TRANSLATE_NOOP("text", "Dotted ring"),
        QT_TRANSLATE_NOOP("text", "a server's election timer that runs out only when you say so"), 44},
       {Badge{BadgeKind::clock, "½"}, QT_TRANSLATE_NOOP("text", "Slow clock"),

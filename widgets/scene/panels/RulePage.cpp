@@ -149,7 +149,8 @@ private:
         const double baseline = y() + 3.5 + line / 2 + kCapHeight * font_.size / 2;
         words_.text({left(), baseline}, number.empty() ? "·" : number, bold_,
                     isLit ? canvas_.theme.accent : canvas_.theme.soft);
-        words_.text({left() + width_, baseline}, count == 0 ? "–" : std::to_string(count), font, ink, Anchor::right);
+        words_.text({left() + width_, baseline}, count == 0 ? "–" : std::to_string(count) + "×", font, ink,
+                    Anchor::right);
         words_.lines({left() + indent, baseline}, lines, font, ink, line, 0);
         words_.text({left() + indent + (isBelow ? 0 : end), baseline + line * (rows - 1)}, section, font_,
                     canvas_.theme.accent);

@@ -45,7 +45,7 @@ public:
     Picture picture() {
         if (style_.form == FootForm::stacked)
             drawStacked();
-        else
+        else if (style_.form != FootForm::twoLines || !drawTwoLines())
             drawLine();
         return {canvas_.size, canvas_.theme.stage, {std::move(words_).layer(LayerKind::words, true)}, std::move(hits_)};
     }
@@ -139,6 +139,38 @@ private:
         if (hasSentence && ruleWidth() > 0 && !stack.hasRule && below <= canvas_.size.height &&
             kFootInset + ruleWidth() <= right)
             drawRuleIn({kFootInset, y + kAboveWords, ruleWidth(), ruleHeight()});
+    }
+
+    /// False if that would leave something out, which one line in smaller letters may not have to.
+    bool drawTwoLines() {
+        const double edge = canvas_.size.width - kFootInset;
+        const std::string& first = texts_.caption.empty() ? texts_.headline : texts_.caption;
+        const Font large{style_.caption, Weight::bold};
+        const Font small{std::max(style_.least, 0.85 * style_.sentence), Weight::regular};
+        const Font newsFont{style_.least, Weight::medium};
+        const bool isRest = texts_.caption.empty() && texts_.isStory;
+        std::string second = isRest ? texts_.reason : texts_.sentence;
+        if (!texts_.isStory && widthOf(second, small) > edge - kFootInset)
+            second = texts_.brief;
+        const double ends[]{kFootInset + widthOf(first, large), kFootInset + widthOf(second, small)};
+        const double news = texts_.news.empty() ? 0 : kFootInset + widthOf(texts_.news, newsFont);
+        if (first.empty() || std::max(ends[0], ends[1]) > edge || kFootInset + news > edge + kFootInset)
+            return false;
+        const double rows[]{0.32 * canvas_.size.height, 0.73 * canvas_.size.height};
+        const bool isNewsAbove = ends[0] + news <= edge;
+        const bool isReplaced = !isNewsAbove && ends[1] + news > edge;
+        words_.show({Subject::sentence, 0, 0, 0});
+        words_.centeredText({kFootInset, rows[0]}, first, large, canvas_.theme.ink, Anchor::left);
+        if (!isReplaced)
+            words_.centeredText({kFootInset, rows[1]}, second, small, canvas_.theme.soft, Anchor::left);
+        if (news > 0) {
+            words_.show({Subject::hint, 0, 0, 0});
+            words_.centeredText({isReplaced ? kFootInset : edge, rows[isNewsAbove ? 0 : 1]}, texts_.news, newsFont,
+                                canvas_.theme.accent, isReplaced ? Anchor::left : Anchor::right);
+        } else if (const double rule = ruleWidth(); rule > 0 && ends[0] + kFootInset + rule <= edge) {
+            drawRuleIn({edge - rule, rows[0] - ruleHeight() / 2, rule, ruleHeight()});
+        }
+        return true;
     }
 
     void drawLine() {

@@ -13,9 +13,10 @@ namespace scene {
 
 /// How the texts are arranged.
 enum class FootForm : std::uint8_t {
-    line,    ///< they share one line
-    stacked, ///< the caption over the sentence, aligned left
-    slide,   ///< for an audience: only one of them, without the rule
+    line,     ///< they share one line
+    twoLines, ///< the caption or the story, and below it the reason or the event
+    stacked,  ///< the caption over the sentence, aligned left
+    slide,    ///< for an audience: only one of them, without the rule
 };
 
 struct FootStyle {

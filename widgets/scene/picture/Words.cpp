@@ -18,6 +18,8 @@ std::string Words::section(std::string text) const {
         if (const std::size_t at = text.find(word); at != std::string::npos)
             text.replace(at, std::string(word).size(), translated(word));
     }
+    for (std::size_t at = text.find("D "); at != std::string::npos; at = text.find("D ", at + 1))
+        text.replace(at, 1, translated(QT_TRANSLATE_NOOP("text", "dissertation")));
     const std::size_t comma = text.find(", ");
     if (comma == std::string::npos)
         return text;

@@ -249,6 +249,12 @@ Picture SheetMaker::sentencePicture(const SheetLook& look, const Canvas& canvas)
     const raft::Bookmark* bookmark = timeline_.tree().bookmarkAt(timeline_.moment());
     if (form == FootForm::line && !state_.isPlaying && bookmark && bookmark->events < timeline_.moment().events)
         texts.caption.clear();
+    if (form == FootForm::stacked && look.options.showsData && texts.caption.empty() && !texts.headline.empty() &&
+        texts.news.empty()) {
+        texts.caption = texts.headline;
+        if (texts.isStory)
+            texts.sentence = texts.brief = texts.reason;
+    }
     return foot(texts, {kUsualText * scale, kQuietText * scale, kSmallestText * scale, form}, canvas);
 }
 

@@ -207,10 +207,10 @@ std::string speedLabel(double speed, const Words& words) {
 
 Picture controls(const ControlState& state, double textScale, const Canvas& canvas) {
     constexpr double kGap = 8;
-    constexpr double kHighest = 46;
+    constexpr double kTallestButton = 46;
     Sketch sketch(canvas.theme, canvas.measure);
     std::vector<HitShape> hits;
-    const double height = std::min(kHighest * textScale, canvas.size.height - 2 * kGap);
+    const double height = std::min(kTallestButton * textScale, canvas.size.height - 2 * kGap);
     std::vector<Control> shown{Control::back, Control::play, Control::forward, Control::layout};
     if (state.speed)
         shown.push_back(Control::speed);

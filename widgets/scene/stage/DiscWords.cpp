@@ -24,7 +24,7 @@ public:
 
     std::vector<DiscLine> best() const {
         std::vector<std::vector<DiscLine>> attempts = fact_.value ? plain() : std::vector<std::vector<DiscLine>>();
-        // Drop the vote first, then the word for the role, then the word "term", and a leader's crown last.
+        // Drop the vote first, then the word "term", then the word for the role, and a leader's crown last.
         if (sizes_.detail == Detail::full) {
             attempts.push_back({sign(1), name(), role(), term(true)});
             attempts.push_back({sign(0.7), name(), role(), term(true)});
@@ -32,6 +32,13 @@ public:
                 attempts.push_back({name(), vote(DiscPart::role, role().gap), term(true)});
             if (!fact_.leads())
                 attempts.push_back({name(), role(), term(true)});
+            // Some languages have longer words. The role matters more than the word "term", or the size of its letters.
+            for (const double share : {1.0, 0.85}) {
+                if (fact_.leads())
+                    attempts.push_back({sign(0.7), name(), role(share), term(false)});
+                else
+                    attempts.push_back({name(), role(share), term(false)});
+            }
         }
         if (sizes_.detail == Detail::full || sizes_.detail == Detail::term) {
             for (const bool withWord : {true, false}) {
@@ -99,8 +106,8 @@ private:
         font.size = std::clamp(fitting, sizes_.texts.leastName, font.size);
         return text(DiscPart::name, elided(measure_, fact_.name, font, room), font, 7 * scale_);
     }
-    DiscLine role() const {
-        const Font font{fontSize(14, sizes_.texts.least), Weight::medium};
+    DiscLine role(double share = 1) const {
+        const Font font{std::max(kSmallestText, share * fontSize(14, sizes_.texts.least)), Weight::medium};
         return text(DiscPart::role, roleWord(fact_, words_), font, std::max(5.0, 8 * scale_));
     }
     DiscLine term(bool withWord) const {

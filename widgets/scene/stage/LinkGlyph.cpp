@@ -5,17 +5,15 @@
 #include <algorithm>
 #include <vector>
 
-// A cut link is dotted, with one small cross. If only one direction is cut, an arrow leads up to the cross, which is
-// where its messages stop.
+// A cut link is red from end to end, with a gap between two bars. If only one direction is cut, an arrow leads up to
+// one bar, which is where its messages stop.
 
 namespace scene {
 
 namespace {
 
 /// With at most this many servers, every link is drawn.
-constexpr std::size_t kMostWithLinks = 7;
-/// With at most this many, the ring has the links that carry something.
-constexpr std::size_t kMostWithBusyLinks = 12;
+constexpr std::size_t kMostWithLinks = 9;
 
 /// Half the size of a link's sign.
 double signReach(const StageLayout& layout) {
@@ -57,19 +55,38 @@ struct LinkGlyph {
     const double place; ///< of the sign, from 0 at `low` to 1 at `high`
     /// Whether an end is stopped, so that it does not matter what is blocked.
     const bool isIdle;
+    /// Whether the line of a partition already says that it is cut.
+    const bool isParted;
 
     Stroke trouble(const Sketch& sketch) const {
         return {sketch.theme().danger, std::clamp(layout.sizes.scaled(2.4), 2.0, 4.0), {}};
     }
 
-    /// Draws a cross, shifted towards the unreachable end, and an arrow that leads up to it.
+    void drawBreak(Sketch& sketch) const {
+        const double reach = signReach(layout);
+        Stroke bar = trouble(sketch);
+        if (isParted)
+            bar = {faded(bar.color, sketch.theme().outlined ? 1 : 0.5), 0.6 * bar.width, {}};
+        const Stroke dashes{bar.color, bar.width, {2.6 * bar.width, 2.2 * bar.width}};
+        const double half = std::min(0.25, 1.6 * reach / std::max(1.0, line.length()));
+        const Point aside = turned(unit(line.to - line.from)) * (1.3 * reach);
+        for (const bool isLow : {true, false}) {
+            const Point end = line.at(std::clamp(isLow ? place - half : place + half, 0.0, 1.0));
+            const Route part = isLow ? line : line.reversed();
+            sketch.polyline(line.ports ? laneLine(part, end) : std::vector{part.from, end}, dashes);
+            if (!isParted)
+                sketch.line(end - aside, end + aside, bar);
+        }
+    }
+
+    /// Draws a bar, shifted towards the unreachable end, and an arrow that leads up to it.
     void drawOneWayBreak(Sketch& sketch, bool up) const {
         const double reach = signReach(layout);
         const Point along = unit(line.to - line.from) * (up ? 1.0 : -1.0);
-        const Point cross = line.at(place) + along * std::min(reach * 1.5, line.length() * 0.1);
-        const Point head = cross - along * (reach * 2.2);
+        const Point bar = line.at(place) + along * std::min(reach * 1.5, line.length() * 0.1);
+        const Point head = bar - along * reach;
         const Stroke stroke = trouble(sketch);
-        sketch.cross(cross, reach, stroke);
+        sketch.line(bar - turned(along) * (1.3 * reach), bar + turned(along) * (1.3 * reach), stroke);
         sketch.line(head - along * (reach * 3), head, stroke);
         const Point aside = turned(along) * (reach * 0.8);
         sketch.polyline({head - along * reach + aside, head, head - along * reach - aside}, stroke);
@@ -94,11 +111,8 @@ struct LinkGlyph {
         const Theme& theme = sketch.theme();
         const bool slow = link.up.latency > 0 || link.down.latency > 0 || link.up.loss > 0 || link.down.loss > 0;
         const Stroke stroke = slow ? Stroke{theme.soft, 1.8, {10, 6}} : Stroke{theme.line, 1.2, {}};
-        if (link.up.cut && link.down.cut) {
-            drawRoute(sketch, line, {theme.faint, 1.6, {0, 7}});
-            sketch.cross(line.at(place), signReach(layout) * 0.8, trouble(sketch));
-            return;
-        }
+        if (link.up.cut && link.down.cut)
+            return drawBreak(sketch);
         // Rows have only the links that matter.
         if (layout.rows && isIdle && !slow && !link.up.cut && !link.down.cut)
             return;
@@ -153,8 +167,6 @@ std::vector<Id> busyLinks(const StageFacts& facts) {
 
 void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layout, const Division& division) {
     const bool drawsAll = drawsPlainLinks(facts) && !layout.rows;
-    const bool drawsBusy = !drawsAll && !layout.rows && facts.servers.size() <= kMostWithBusyLinks;
-    const std::vector<Id> busy = drawsBusy ? busyLinks(facts) : std::vector<Id>();
     std::vector<Point> signs;
     auto remarkable = facts.links.begin();
     const auto isNext = [&](raft::ServerId low, raft::ServerId high) {
@@ -174,8 +186,8 @@ void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layou
                 signs.push_back(line.at(place));
                 const bool isIdle =
                     facts.servers[i].health == Health::stopped || facts.servers[j].health == Health::stopped;
-                LinkGlyph{link, line, layout, place, isIdle}.draw(sketch);
-            } else if (drawsAll || std::binary_search(busy.begin(), busy.end(), linkId(low, high))) {
+                LinkGlyph{link, line, layout, place, isIdle, isParted}.draw(sketch);
+            } else if (drawsAll) {
                 const Route line = linkLine(layout, low, high);
                 sketch.show(linkId(low, high));
                 drawRoute(sketch, line, {sketch.theme().line, 1.2, {}});

@@ -8,7 +8,7 @@
 #include <cmath>
 #include <numbers>
 
-// Leader: filled, crown. Follower: open. Candidate: dashed outline, pips. Stopped: dotted, a cross. Paused: two bars.
+// Leader: filled, crown. Follower: open. Candidate: dashed outline, pips. Stopped: grey, dotted. Paused: two bars.
 // Not in the cluster: a minus.
 
 namespace scene {
@@ -52,7 +52,9 @@ DiscColors discColors(const ServerGlyph& glyph, const Theme& theme) {
     const double radius = glyph.seat.radius;
     if (glyph.fact.health == Health::stopped) {
         const double gap = std::max(4.0, glyph.layout.sizes.scaled(7));
-        return {theme.panel, theme.soft, {theme.faint, std::max(2.0, rim * 0.6), evenDash(radius, 0, gap)}};
+        return {theme.outlined ? theme.panel : theme.window,
+                theme.soft,
+                {theme.faint, std::max(2.0, rim * 0.6), evenDash(radius, 0, gap)}};
     }
     switch (glyph.fact.role) {
     case RoleFact::leader:
@@ -135,10 +137,8 @@ void drawRing(Sketch& sketch, const ServerGlyph& glyph) {
 void drawHealth(Sketch& sketch, const ServerGlyph& glyph) {
     const double scale = glyph.seat.radius / 58;
     const Point corner = glyph.seat.center + Point{0.72, -0.72} * glyph.seat.radius;
-    if (glyph.fact.health == Health::stopped) {
-        sketch.cross(corner, std::max(3.0, 10 * scale), {sketch.theme().danger, std::max(2.0, 3.6 * scale), {}});
+    if (glyph.fact.health == Health::stopped)
         return;
-    }
     const bool isPaused = glyph.fact.health == Health::paused;
     if (!isPaused && isMember(glyph.fact.membership))
         return;
@@ -201,6 +201,20 @@ void ServerGlyph::drawTimer(Sketch& sketch) const {
     drawArc(sketch, *this);
     sketch.show(serverId(fact.id));
     drawHealth(sketch, *this);
+}
+
+void ServerGlyph::drawData(Sketch& sketch) const {
+    const bool hasPipsBelow = layout.sizes.pips && !fact.votes.empty() && seat.outward.y > 0;
+    if (fact.data.empty() || layout.sizes.detail < Detail::term || hasPipsBelow)
+        return;
+    const Theme& theme = sketch.theme();
+    const Font font{std::max(layout.sizes.texts.least, std::min(layout.sizes.scaled(12.5), 20.0)), Weight::bold};
+    const std::string text = elided(sketch.measure(), fact.data, font, 1.9 * seat.radius);
+    const Rect place = around(seat.center + Point{0, seat.radius + 0.25 * font.size},
+                              sketch.measure().width(text, font) + font.size, 1.5 * font.size);
+    sketch.show(serverId(fact.id));
+    sketch.box(place, 0.4 * font.size, theme.stage, {theme.ink, std::max(1.3, theme.minimumLine), {}});
+    sketch.centeredText(place.center(), text, font, theme.ink);
 }
 
 void ServerGlyph::drawPips(Sketch& sketch) const {
@@ -321,7 +335,8 @@ ServerGlyph::Tail ServerGlyph::tail(const TextMeasure& measure) const {
         return all;
     };
     onlyMentioned = widthOfAll() > room + 0.01;
-    double dots = fact.hasMore || widthOfAll() > room + 0.01 ? width : 0;
+    // Dots without a number need no cell of their own.
+    double dots = countsHidden && (fact.hasMore || widthOfAll() > room + 0.01) ? width : 0;
     // Leave room for an entry: dots alone say nothing.
     if (block + dots + (block > 0 || fact.tail.empty() ? 0 : widthOf(fact.tail.back())) > room + 0.01)
         dots = 0;
@@ -374,7 +389,7 @@ void ServerGlyph::drawTail(Sketch& sketch, const std::vector<LostFact>& lost) co
         // Their number keeps a long log from looking shorter than one that is shown whole.
         const raft::Index first = shown.cells.empty() ? fact.tail.back().index + 1 : shown.cells.front().second.index;
         const std::string count = std::to_string(first - 1 - fact.snapshotIndex) + "+";
-        const bool fits = sketch.measure().width(count, font) <= shown.dots.width;
+        const bool fits = countsHidden && sketch.measure().width(count, font) <= shown.dots.width;
         sketch.centeredText(shown.dots.center(), fits ? count : "…", font, sketch.theme().soft);
     }
     for (const auto& [cell, entry] : shown.cells) {

@@ -30,11 +30,15 @@ struct ServerGlyph {
     const Words& words;
     /// The labels of entries that show more than their terms; null if there are none.
     const EntryLabels* labels = nullptr;
+    /// Whether the dots for entries that are left out give their number.
+    bool countsHidden = true;
 
     /// Draws the disc, its outline, the ring, and the text in the disc.
     void drawBody(Sketch& sketch) const;
-    /// Draws the moving part of the election timer, and the sign of a stopped, paused or removed server.
+    /// Draws the moving part of the election timer, and the sign of a paused or removed server.
     void drawTimer(Sketch& sketch) const;
+    /// Draws the value that it changed last, on a tag at the foot of its disc.
+    void drawData(Sketch& sketch) const;
     /// Draws a candidate's votes, one by one.
     void drawPips(Sketch& sketch) const;
     /// Draws a candidate's votes as "3 of 9 ✓" outside the disc, if there is no room inside.

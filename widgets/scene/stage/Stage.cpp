@@ -47,7 +47,8 @@ public:
         , wantedLines_(wantedLines()) {
         shortenNames();
         for (std::size_t i = 0; i < facts_.servers.size(); ++i)
-            glyphs_.push_back({facts_.servers[i], layout_.seats[i], layout_, canvas.words, &labels_});
+            glyphs_.push_back(
+                {facts_.servers[i], layout_.seats[i], layout_, canvas.words, &labels_, !frame.options.showsData});
         if (surroundings.isStill)
             taken_ = placesOfEntries();
         drawn_ = placeMessages(facts_.messages, layout_, taken_);
@@ -242,8 +243,10 @@ private:
             glyph.drawTimer(sketch);
         drawFlashes(sketch);
         // Draw the servers' marks last, so that no ring crosses them.
-        for (const ServerGlyph& glyph : glyphs_)
+        for (const ServerGlyph& glyph : glyphs_) {
+            glyph.drawData(sketch);
             glyph.drawDifference(sketch);
+        }
         return std::move(sketch).layer(LayerKind::timers, false);
     }
 
@@ -275,7 +278,7 @@ private:
         const ServerFact* fact = facts_.find(id.server);
         if (fact == nullptr || (id.subject != Subject::entry && id.subject != Subject::tail))
             return cells;
-        const ServerGlyph glyph{*fact, *layout_.find(id.server), layout_, canvas_.words, &labels_};
+        const ServerGlyph& glyph = glyphs_[static_cast<std::size_t>(fact - facts_.servers.data())];
         for (const auto& [cell, entry] : glyph.tail(canvas_.measure).cells) {
             if (id.subject == Subject::tail || entry.index == id.number)
                 cells = cells.united(cell);
@@ -483,6 +486,8 @@ Picture stage(const Frame& frame, const Canvas& canvas, const StageSurroundings&
     if (frame.options.lesson.reveals ||
         (frame.options.presentation && !frame.options.hasRows() && named.labels.empty()))
         named.labels = commandLabels(frame.cluster, frame.options.lesson.reveals.has_value());
+    else if (frame.options.showsData && !frame.options.hasRows())
+        named.labels = commandLabels(frame.cluster, true);
     return StagePainter(factsOf(frame), logsOf(frame), frame, canvas, named).picture();
 }
 

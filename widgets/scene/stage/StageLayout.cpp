@@ -565,7 +565,7 @@ StageLayout stageLayout(const StageFacts& facts, const ViewOptions& options, Siz
     task.crowd.greatestId = facts.servers.empty() ? 1 : facts.servers.back().id;
     StageLayout layout = cachedLayout(task);
     layout.seats.resize(std::max<std::size_t>(1, facts.servers.size()));
-    layout.corner = {0, 0, size.width / 3, task.area.top() + kCornerHeight * task.texts.least};
+    layout.corner = {0, 0, size.width / 3, task.area.top() + options.keptCorner + kCornerHeight * task.texts.least};
     // The rules that are turned off take a few lines below the committed entries.
     if (!facts.defects.empty())
         layout.corner = {0, 0, size.width / 2, layout.corner.height + 4 * task.texts.least};

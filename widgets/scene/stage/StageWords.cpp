@@ -73,11 +73,14 @@ public:
             const Point start{client.place.right() + reach, client.place.center().y};
             taken_.push_back(Rect{start.x, start.y, 0, 0}.grown(reach + layout_.sizes.track / 2));
         }
-        double y = kFromEdge;
+        const double kept = frame_.options.keptCorner;
+        if (kept > 0)
+            taken_.push_back({0, 0, 5 * kept, kept});
+        double y = kept + kFromEdge;
         // An audience would take the row for that of the side on which it stands.
         const bool isAmbiguous = frame_.options.presentation && !facts_.sides.empty();
         if (const double height = frame_.options.committedRow && !isAmbiguous ? drawCommitted() : 0; height > 0)
-            y = kCorner + height + 7;
+            y = kept + kCorner + height + 7;
         drawHint(drawDefects(y));
         if (frame_.partingLine.size() > 1) {
             drawPreview();
@@ -113,7 +116,7 @@ private:
             return 0;
         const Font font{layout_.sizes.texts.least, Weight::semiBold};
         const double height = 1.75 * font.size;
-        const Rect line{kFromEdge, kCorner, 0, height};
+        const Rect line{kFromEdge, frame_.options.keptCorner + kCorner, 0, height};
         const double end = line.x + std::max(0.0, freeWidth(line));
         const std::string name = canvas_.words.say(QT_TRANSLATE_NOOP("text", "Committed"));
         double x = line.x + cornerWidth(name, end - line.x);
@@ -484,7 +487,7 @@ private:
 raft::Text stageHint(const StageFacts& facts) {
     const auto all = [&](auto&& what) { return std::all_of(facts.servers.begin(), facts.servers.end(), what); };
     if (all([](const ServerFact& server) { return server.health == Health::stopped; }))
-        return QT_TRANSLATE_NOOP("text", "Every server is stopped. Select one and press S to start it again.");
+        return QT_TRANSLATE_NOOP("text", "Every server is stopped. Click one to restart it.");
     const bool nobodyActs = all([](const ServerFact& server) { return server.role == RoleFact::follower; });
     if (facts.manualTimers && facts.quiet && nobodyActs)
         return QT_TRANSLATE_NOOP("text",

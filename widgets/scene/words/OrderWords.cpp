@@ -199,6 +199,17 @@ std::string weatherWords(std::size_t position, const Words& words) {
     return words.say(kNames.at(position));
 }
 
+const char* presetText(std::size_t position) {
+    return std::array{QT_TRANSLATE_NOOP("text", "Figure 2 alone"), QT_TRANSLATE_NOOP("text", "The whole paper"),
+                      QT_TRANSLATE_NOOP("text", "The dissertation"),
+                      QT_TRANSLATE_NOOP("text", "As in production")}[position];
+}
+
+std::string presetWords(std::size_t position, const Words& words) {
+    return words.say({QT_TRANSLATE_NOOP("text", "%1 (%2)"),
+                      {words.translated(presetText(position)), raft::presetNames()[position]}});
+}
+
 std::string capitalized(std::string text) {
     if (!text.empty() && text[0] >= 'a' && text[0] <= 'z')
         text[0] = static_cast<char>(text[0] - 'a' + 'A');

@@ -23,6 +23,11 @@ std::string loadWords(const raft::Load& load, const Words& words);
 /// The name of the random fault level at `position` in raft::weatherNames(): "none", "moderate", "heavy".
 std::string weatherWords(std::size_t position, const Words& words);
 
+/// What the preset at `position` in raft::presetNames() has, in English that is to be translated.
+const char* presetText(std::size_t position);
+/// The same translated, with the name that files use: "Figure 2 alone (paper-basic)".
+std::string presetWords(std::size_t position, const Words& words);
+
 std::string capitalized(std::string text);
 
 } // namespace scene

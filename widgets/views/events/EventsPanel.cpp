@@ -3,7 +3,9 @@
 
 #include "widgets/controls/Setup.h"
 
-// A heading over the search bar and the list.
+#include <QCheckBox>
+
+// The steps of the story or, on request, every event with a search.
 
 namespace raftarium {
 
@@ -11,13 +13,11 @@ EventsPanel::EventsPanel(const Session& session, const Player& player, scene::Ev
                          QWidget* parent)
     : QWidget(parent)
     , list_(new EventsView(session, player, book, view))
-    , find_(new FindBar(*list_)) {
+    , steps_(new StepsView(session, book, view))
+    , find_(new FindBar(*list_))
+    , everyEvent_(named("everyEvent", new QCheckBox(tr("every event")))) {
     auto* column = makeColumn(this, {}, 0);
-    auto* line = named("rule", new QFrame);
-    line->setFixedHeight(1);
-    column->addWidget(line);
-    auto* head = makeRow(nullptr, {15, 4, 9, 0}, 0);
-    auto* title = styled("heading", new QLabel(tr("Events")));
+    auto* head = makeRow(nullptr, {15, 2, 9, 0}, 0);
     auto* heartbeats = makeQuietButton("withoutHeartbeats", {});
     heartbeats->setCheckable(true);
     heartbeats->setToolTip(tr("List heartbeats that only reset timers"));
@@ -25,16 +25,33 @@ EventsPanel::EventsPanel(const Session& session, const Player& player, scene::Ev
         heartbeats->setText(without ? tr("without heartbeats") : tr("with heartbeats"));
         list_->setWithoutHeartbeats(without);
     });
-    auto* search = makeQuietButton("openSearch", QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText));
-    search->setToolTip(tr("Find in events"));
+    auto* search = makeQuietButton("openSearch", tr("Find"));
+    search->setToolTip(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText));
     search->setAccessibleName(tr("Find in events"));
     connect(search, &QToolButton::clicked, find_, &FindBar::open);
-    head->addWidget(title, 1);
+    everyEvent_->setFocusPolicy(Qt::TabFocus);
+    head->addWidget(everyEvent_, 1);
     addWidgets(*head, {heartbeats, search});
     column->addLayout(head);
     column->addWidget(find_);
     column->addWidget(list_, 1);
+    column->addWidget(steps_, 1);
     heartbeats->setChecked(true);
+    const auto showList = [this, heartbeats, search](bool isEvery) {
+        for (QWidget* each : std::initializer_list<QWidget*>{list_, heartbeats, search})
+            each->setVisible(isEvery);
+        steps_->setVisible(!isEvery);
+        setFocusProxy(isEvery ? static_cast<QWidget*>(list_) : steps_);
+        if (!isEvery)
+            find_->hide();
+    };
+    connect(everyEvent_, &QCheckBox::toggled, this, showList);
+    showList(false);
+}
+
+void EventsPanel::openSearch() {
+    everyEvent_->setChecked(true);
+    find_->open();
 }
 
 } // namespace raftarium

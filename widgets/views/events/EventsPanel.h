@@ -3,11 +3,14 @@
 
 #include "widgets/views/events/EventsView.h"
 #include "widgets/views/events/FindBar.h"
+#include "widgets/views/events/StepsView.h"
+
+class QCheckBox;
 
 /// The list of events with its controls.
 namespace raftarium {
 
-/// The list of events under its heading, which says what is left out and opens the search.
+/// The steps of the story, or every event.
 class EventsPanel : public QWidget {
     Q_OBJECT
 
@@ -17,11 +20,15 @@ public:
                 QWidget* parent = nullptr);
 
     [[nodiscard]] EventsView& list() const { return *list_; }
-    [[nodiscard]] FindBar& find() const { return *find_; }
+    [[nodiscard]] StepsView& steps() const { return *steps_; }
+    /// Changes to every event, and opens their search.
+    void openSearch();
 
 private:
     EventsView* list_;
+    StepsView* steps_;
     FindBar* find_;
+    QCheckBox* everyEvent_;
 };
 
 } // namespace raftarium

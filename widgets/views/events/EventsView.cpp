@@ -53,7 +53,7 @@ EventsView::EventsView(const Session& session, const Player& player, scene::Even
     connect(&session, &Session::runReplaced, this, [this] { following_ = true; });
     connect(&session, &Session::momentStays, this, [this] {
         // The moment also changes between two events, but this list does not.
-        if (updatedAt_ != std::pair(session_.events(), session_.shown()))
+        if (isVisible() && updatedAt_ != std::pair(session_.events(), session_.shown()))
             updateRows();
     });
     connect(&view, &ViewState::themeChanged, viewport(), qOverload<>(&QWidget::update));
@@ -310,6 +310,11 @@ void EventsView::paintLine(QPainter& painter, const raft::Observation& said, con
     const QString meaning = headlineWords(book_.at(rows_.eventAt(row)).headline);
     painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,
                      painter.fontMetrics().elidedText(meaning, Qt::ElideRight, box.width()));
+}
+
+void EventsView::showEvent(QShowEvent* event) {
+    QAbstractScrollArea::showEvent(event);
+    updateRows();
 }
 
 void EventsView::resizeEvent(QResizeEvent* event) {

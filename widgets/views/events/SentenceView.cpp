@@ -98,19 +98,20 @@ void SentenceView::setNote(const QString& note) {
     refresh();
 }
 
-bool SentenceView::isWhole() const {
-    const scene::Font font{style().sentence, scene::Weight::semiBold};
-    return texts_.caption.empty() && !texts_.isStory && pictureMeasure().width(texts_.sentence, font) <= width() - 32;
-}
-
 scene::Narration SentenceView::narration() {
     const raft::Timeline& timeline = session_.timeline();
     const raft::BranchId branch = session_.branchFor(version_);
     const raft::Cluster& now = session_.clusterOf(branch);
-    if (!player_.tellsStory())
-        return scene::narrationOf(timeline, branch, now.eventCount(), book_, pictureWords());
-    const scene::StoryLine::Line line =
-        branch == timeline.branch() ? session_.playback().line() : otherLine_.at(branch, now);
+    const auto lineNow = [&] {
+        return branch == timeline.branch() ? session_.playback().line() : otherLine_.at(branch, now);
+    };
+    if (!player_.tellsStory()) {
+        scene::Narration texts = scene::narrationOf(timeline, branch, now.eventCount(), book_, pictureWords());
+        if (style().form == scene::FootForm::twoLines && !view_.options().lesson.isOpen && now.eventCount() > 0)
+            texts.headline = scene::narrationOf(timeline, branch, lineNow(), book_, pictureWords()).headline;
+        return texts;
+    }
+    const scene::StoryLine::Line line = lineNow();
     if (!isBrief_)
         return scene::narrationOf(timeline, branch, line, book_, pictureWords());
     // "It cannot win" would answer a lesson's question.
@@ -161,14 +162,15 @@ void SentenceView::refresh() {
     setText(QString::fromStdString(scene::beforeSentence(texts_.caption, texts_.sentence, pictureWords())));
     announce();
     update();
-    emit textChanged();
 }
 
 scene::FootStyle SentenceView::style() const {
     const double scale = view_.options().textScale;
     if (letters_ > 0)
         return {letters_, letters_, letters_, scene::FootForm::slide};
-    return {16 * scale, 16 * scale, scene::kSmallestText * scale};
+    constexpr double kRoomForTwoLines = 50;
+    return {17 * scale, 16 * scale, scene::kSmallestText * scale,
+            height() >= kRoomForTwoLines * scale ? scene::FootForm::twoLines : scene::FootForm::line};
 }
 
 void SentenceView::setLetters(double pixels) {

@@ -46,12 +46,9 @@ public:
     void setNote(const QString& note);
     /// The last picture on the screen.
     [[nodiscard]] const scene::Picture& drawn() const { return picture_; }
-    /// Whether the whole sentence is shown, not its short form.
-    [[nodiscard]] bool isWhole() const;
 
 signals:
     void ruleWanted();
-    void textChanged();
     void newsChanged(const QString& news);
 
 protected:

@@ -32,6 +32,23 @@ OverTimeView::Drawn ClientsView::draw(const scene::Stretch& stretch) {
             scene::clientHistoryAxis(frame, view().canvasFor(*this))};
 }
 
+/// The last few requests.
+std::optional<scene::Stretch> ClientsView::lastActivity() const {
+    constexpr std::size_t kMost = 8;
+    constexpr raft::Time kLongest = 2'000'000;
+    const raft::Cluster& present = session().cluster();
+    const auto& requests = present.requests();
+    std::optional<scene::Stretch> found;
+    for (std::size_t i = requests.size(); i > 0 && requests.size() - i < kMost; --i) {
+        const raft::Request& request = requests[i - 1];
+        const raft::Time end = request.status == raft::RequestStatus::waiting ? present.now() : request.ended;
+        if (found && request.submitted < found->to - kLongest)
+            break;
+        found = scene::Stretch{request.submitted, std::max(end, found ? found->to : 0)};
+    }
+    return found;
+}
+
 QString ClientsView::describe(const scene::Id& id) {
     const raft::Cluster& known = session().shownEnd();
     if (id.subject != scene::Subject::operation || id.number == 0 || id.number > known.requests().size())

@@ -19,6 +19,7 @@ public:
 
 protected:
     [[nodiscard]] Drawn draw(const scene::Stretch& stretch) override;
+    [[nodiscard]] std::optional<scene::Stretch> lastActivity() const override;
 
 private:
     scene::OperationReader reader_;

@@ -69,7 +69,10 @@ QSize LogsView::sizeHint() const {
     // Tall enough for the rows of up to kMostServers servers, the header, and the scroll bar below.
     scene::Canvas area = view_.canvasFor(*viewport());
     // Ignore the view's current height: if it is too short, the picture leaves out the committed row.
-    area.size.height = std::max(area.size.height, 1000.0);
+    // In a low window, the panel below needs the room more than tall cells do.
+    constexpr double kLowWindow = 860;
+    const double scale = view_.options().textScale;
+    area.size.height = window()->height() < kLowWindow * scale ? 200 * scale : std::max(area.size.height, 1000.0);
     const scene::LogGeometry geometry = scene::logGeometry(frame(), {}, area);
     const double rows =
         static_cast<double>(geometry.rows > kMostServers ? kRowsOfMany : geometry.rows) * geometry.rowStep;

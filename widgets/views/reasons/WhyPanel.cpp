@@ -14,7 +14,6 @@
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/JoinedText.h"
 #include "widgets/text/TimeWords.h"
-#include "widgets/views/events/SentenceView.h"
 #include "widgets/views/reasons/Link.h"
 
 #include <QLabel>
@@ -52,7 +51,7 @@ WhyPanel::WhyPanel(const Session& session, const Player& player, scene::EventBoo
         row->setLayout(new FlowLayout(6));
     auto* inside = new QWidget;
     auto* column = makeColumn(inside, {15, 12, 15, 10}, 8);
-    addWidgets(*column, {answer_, eventHeading_, chips_, rule_, sentence_, changes_, links_, more_, otherChips_,
+    addWidgets(*column, {answer_, eventHeading_, sentence_, changes_, chips_, rule_, links_, more_, otherChips_,
                          otherRule_, lesson_});
     column->addStretch(1);
     for (QWidget* widget : std::initializer_list<QWidget*>{eventHeading_, chips_, rule_, otherChips_, otherRule_})
@@ -74,21 +73,6 @@ WhyPanel::WhyPanel(const Session& session, const Player& player, scene::EventBoo
 
 QString WhyPanel::text() const {
     return more_->isHidden() ? sentence_->text() : sentence_->text() + QLatin1Char('\n') + more_->text();
-}
-
-void WhyPanel::setSentenceShownElsewhere(SentenceView& other) {
-    isSentenceElsewhere_ = [&other] { return other.isVisible() && other.isWhole(); };
-    const auto follow = [this] {
-        // While the user scrubs, this panel stays at an earlier moment on purpose.
-        if (shownEvents_ == session_.events() && sentence_->isHidden() != isSentenceElsewhere_())
-            updater_->ask();
-    };
-    // The other view may be refreshed after this one, or alone.
-    connect(&other, &SentenceView::textChanged, this, follow);
-    new EventHandler(*this, other, QEvent::Resize, [follow](QEvent& /*event*/) {
-        follow();
-        return false;
-    });
 }
 
 /// What the chosen message would do if it arrived now, tried out on a copy of the cluster.
@@ -158,7 +142,6 @@ void WhyPanel::answerChosen() {
 }
 
 void WhyPanel::refresh() {
-    shownEvents_ = session_.events();
     answerChosen();
     if (session_.events() == 0) {
         showBeginning();
@@ -170,7 +153,6 @@ void WhyPanel::refresh() {
     shown_ = explained.event;
     const scene::WhyContent why = scene::whyContent(explained.explanation, pictureWords());
     sentence_->setText(QString::fromStdString(why.sentence));
-    sentence_->setVisible(!isSentenceElsewhere_() || (why.rules.empty() && why.changes.empty()));
     more_->setText(QString::fromStdString(raft::listOf(why.more, "\n")));
     more_->setVisible(!why.more.empty());
     showRules(why.rules);
@@ -194,13 +176,12 @@ void WhyPanel::layOutNow() {
 void WhyPanel::showBeginning() {
     sentence_->setText(tr("Nothing has happened yet. Press Space to play, or Right for the first event."));
     showRules({});
-    sentence_->setVisible(!isSentenceElsewhere_());
     for (QLabel* label : {more_, changes_, links_})
         label->hide();
     layOutNow();
 }
 
-/// Shows the sentence's rule on top, with its text. A click on one of the other rules shows that rule's text.
+/// Shows the sentence's rule first, with its text. A click on one of the other rules shows that rule's text.
 void WhyPanel::showRules(const std::vector<scene::RuleContent>& rules) {
     // The link has the theme's colour, which can change while the rules stay.
     if (const std::uint32_t number = rules.empty() ? 0 : lessonAbout(rules.front().rule); number != 0)
@@ -239,7 +220,7 @@ void WhyPanel::addChip(const scene::RuleContent& rule, QWidget* row, QLabel* tex
     });
     const std::vector<raft::Reference> cited = raft::referencesIn(rule.section);
     for (const raft::Reference& each : cited) {
-        // A single one keeps the word before it: "unlike D 4.1".
+        // A single one keeps the word before it: "unlike dissertation 4.1".
         const std::string words =
             cited.size() == 1 ? rule.section : rule.section.substr(each.begin, each.end - each.begin);
         QPushButton* chip = named("sectionChip", add(words, tr("Open this section of the paper")));

@@ -11,7 +11,6 @@
 
 #include <QScrollArea>
 
-#include <functional>
 #include <optional>
 
 class QLabel;
@@ -19,10 +18,9 @@ class QLabel;
 /// Explains what happened last, and why.
 namespace raftarium {
 
-class SentenceView;
 class ThrottledUpdate;
 
-/// Explains the last played event: a sentence, its rules, what changed, what caused it and what it led to.
+/// Explains the last played event: a sentence, what changed, its rules, what caused it and what it led to.
 class WhyPanel : public QScrollArea {
     Q_OBJECT
 
@@ -33,8 +31,6 @@ public:
 
     /// The visible sentences, for the clipboard.
     [[nodiscard]] QString text() const;
-    /// Leaves out the event's own sentence while this other view shows all of it.
-    void setSentenceShownElsewhere(SentenceView& other);
     /// What the answer about the selection leaves open, since it describes only the present: whether the entry will be
     /// committed, or who could lead.
     [[nodiscard]] std::optional<raft::explore::FutureQuestion> openQuestion() const;
@@ -69,8 +65,6 @@ private:
 
     void layOutNow();
 
-    std::function<bool()> isSentenceElsewhere_ = [] { return false; };
-    raft::EventIndex shownEvents_ = 0;
     const Session& session_;
     const Player& player_;
     scene::EventBook& book_;

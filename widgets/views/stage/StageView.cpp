@@ -9,6 +9,7 @@
 #include "widgets/scene/words/Describe.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/views/stage/AccessibleItems.h"
+#include "widgets/views/stage/CardView.h"
 #include "widgets/views/stage/HoverCard.h"
 
 #include <QApplication>
@@ -31,9 +32,10 @@ StageView::StageView(Session& session, Player& player, ViewState& view, const sc
     , player_(player)
     , view_(view)
     , frames_(frames)
-    , card_(new HoverCard(
+    , tip_(new HoverCard(
           player, view, [this](const scene::Id& id) { return describe(id); },
-          [this](const scene::Id& id) { return placeOf(id); }, this)) {
+          [this](const scene::Id& id) { return placeOf(id); }, this))
+    , card_(new CardView(session, player, this)) {
     setObjectName(QStringLiteral("stage"));
     setAccessibleName(tr("Stage"));
     setMouseTracking(true);
@@ -45,8 +47,18 @@ StageView::StageView(Session& session, Player& player, ViewState& view, const sc
     connect(&view, &ViewState::selectionChanged, this, onChange);
     connect(&view, &ViewState::optionsChanged, this, onChange);
     connect(&view, &ViewState::themeChanged, this, onChange);
-    connect(card_, &HoverCard::thingChanged, this, onChange);
+    connect(tip_, &HoverCard::thingChanged, this, onChange);
     connect(&session, &Session::runReplaced, this, [this] { columnsBack_ = 0; });
+    connect(card_, &CardView::menuWanted, this, &StageView::moreWanted);
+    connect(card_, &CardView::sendWanted, this, &StageView::sendWanted);
+    connect(card_, &CardView::detailsWanted, this, &StageView::detailsWanted);
+    connect(card_, &CardView::acted, this, [this] { view_.select({}); });
+    connect(&view, &ViewState::selectionChanged, card_, [this] {
+        if (view_.selected() != card_->thing())
+            card_->hide();
+    });
+    // The servers move then.
+    connect(&view, &ViewState::optionsChanged, card_, &QWidget::hide);
     // The full stop also makes a presentation black, so it moves only from an entry.
     claimKeys(*this, [this](const QKeyEvent& key) {
         return key.key() == Qt::Key_Period && hasRows() &&
@@ -80,8 +92,13 @@ std::vector<AccessibleItem> StageView::findItems() {
 scene::Frame StageView::frame() const {
     scene::Frame frame = frames_.frameOf(session_.branchFor(version_));
     frame.selected = view_.selected();
-    frame.hovered = card_->thing();
+    frame.hovered = tip_->thing();
     frame.options = view_.options();
+    // A lesson and a lecture decide themselves what the stage shows.
+    frame.options.showsData =
+        !frame.options.presentation && !frame.options.lesson.isOpen && !frame.options.lesson.reveals;
+    frame.options.keptCorner = keptCorner_;
+    frame.options.committedRow = frame.options.committedRow && showsCommitted_;
     frames_.addRoleChange(frame, session_.branchFor(version_));
     frame.partingLine = line_;
     frame.differing = differing_;
@@ -100,6 +117,40 @@ scene::Frame StageView::frame() const {
 void StageView::setBranch(std::optional<raft::BranchId> branch) {
     version_ = branch ? std::optional(session_.timeline().version(*branch)) : std::nullopt;
     refresh();
+}
+
+void StageView::setKeptCorner(int height) {
+    if (std::exchange(keptCorner_, height) != height)
+        refresh();
+}
+
+void StageView::setShowsCommitted(bool shows) {
+    if (std::exchange(showsCommitted_, shows) != shows)
+        refresh();
+}
+
+/// `place` is where a link was clicked. False if there is no card.
+bool StageView::openCard(const scene::Id& thing, QPoint place) {
+    const scene::ViewOptions& options = view_.options();
+    // There a click is an answer, or all that is asked for. A class is to see the servers.
+    if (!hasCards_ || options.presentation || options.lesson.isAsking || options.lesson.reveals ||
+        view_.selected() != thing)
+        return false;
+    QList<QRect> servers;
+    for (const scene::Id& each : things(scene::Subject::server))
+        servers += placeOf(each);
+    tip_->dismiss();
+    return card_->open(thing, thing.subject == scene::Subject::link ? QRect(place, QSize(1, 1)) : placeOf(thing),
+                       servers);
+}
+
+/// Tab leads from a selected thing into its card.
+bool StageView::focusNextPrevChild(bool isNext) {
+    const scene::Id thing = view_.selected().value_or(kBackground);
+    if (!isNext || !hasFocus() || !(card_->isVisible() || openCard(thing, placeOf(thing).center())))
+        return QWidget::focusNextPrevChild(isNext);
+    card_->takeFocus();
+    return true;
 }
 
 void StageView::setDiffering(const raft::ServerSet& servers) {
@@ -173,7 +224,12 @@ QString StageView::describe(const scene::Id& id) const {
 }
 
 void StageView::mousePressEvent(QMouseEvent* event) {
-    card_->dismiss();
+    // What is under the pointer stays there until the button is released.
+    if (event->button() == Qt::LeftButton &&
+        thingAt(event->position()).value_or(kBackground).subject == scene::Subject::message)
+        player_.hold(this);
+    tip_->dismiss();
+    card_->hide();
     goToBranch();
     if (event->button() != Qt::LeftButton)
         return;
@@ -198,8 +254,8 @@ void StageView::mouseMoveEvent(QMouseEvent* event) {
         setLine(std::move(longer));
     } else if (pressed_) {
         drag(event->position());
-    } else if (!view_.options().lesson.reveals) {
-        card_->pointAt(thingAt(event->position()), event->position().toPoint());
+    } else if (!view_.options().lesson.reveals && card_->isHidden()) {
+        tip_->pointAt(thingAt(event->position()), event->position().toPoint());
     }
 }
 
@@ -227,12 +283,17 @@ void StageView::mouseReleaseEvent(QMouseEvent* event) {
     if (!line_.empty()) {
         finishLine();
     } else if (pressed_ && !dragging_) {
-        view_.select(*pressed_ == kBackground ? std::nullopt : pressed_);
+        const scene::Id thing = *pressed_;
+        const bool isAnswer = view_.options().lesson.isAsking;
+        view_.select(thing == kBackground ? std::nullopt : pressed_);
+        if (!isAnswer)
+            openCard(thing, event->position().toPoint());
     } else if (dragging_ && pressed_->subject == scene::Subject::server) {
         view_.noteMove(session_, placesBefore_);
     }
     pressed_.reset();
     dragging_ = false;
+    player_.release(this);
 }
 
 void StageView::mouseDoubleClickEvent(QMouseEvent* event) {
@@ -242,6 +303,7 @@ void StageView::mouseDoubleClickEvent(QMouseEvent* event) {
     const auto thing = thingAt(event->position());
     if (!thing)
         return;
+    card_->hide();
     if (thing->subject == scene::Subject::link)
         toggleLink(*thing);
     else if (thing->subject == scene::Subject::answer)
@@ -258,7 +320,7 @@ void StageView::wheelEvent(QWheelEvent* event) {
             scrollRows((event->angleDelta().x() + event->angleDelta().y()) / kPerColumn);
         return;
     }
-    card_->dismiss();
+    tip_->dismiss();
     viewport_.zoomAt(event->position(), std::pow(1.2, event->angleDelta().y() / 120.0), size());
     update();
 }
@@ -281,6 +343,7 @@ void StageView::chooseEntry(int servers, int indexes) {
 
 /// Does what Enter and the right button do: mostly, that is to open a menu.
 void StageView::activate(const scene::Id& thing, QPoint globalPlace) {
+    card_->hide();
     if (thing.subject == scene::Subject::answer)
         emit view_.proofWanted(thing);
     else if (partitionTool_ && hasRows() && thing.subject == scene::Subject::server)
@@ -317,7 +380,7 @@ void StageView::keyPressEvent(QKeyEvent* event) {
 }
 
 void StageView::contextMenuEvent(QContextMenuEvent* event) {
-    card_->dismiss();
+    tip_->dismiss();
     goToBranch();
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
     const scene::Id thing = (byKey ? view_.selected() : thingAt(event->pos())).value_or(kBackground);
@@ -327,11 +390,12 @@ void StageView::contextMenuEvent(QContextMenuEvent* event) {
     activate(thing, byKey ? mapToGlobal(place.isEmpty() ? rect().center() : place.center()) : event->globalPos());
 }
 
-void StageView::leaveEvent(QEvent* /*event*/) { card_->pointAt({}, {}); }
+void StageView::leaveEvent(QEvent* /*event*/) { tip_->pointAt({}, {}); }
 
 void StageView::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     viewport_.pan({}, event->size());
+    card_->hide();
     refresh();
 }
 
@@ -353,19 +417,22 @@ void StageView::toggleLink(const scene::Id& link) {
 }
 
 void StageView::startPartition() {
-    card_->dismiss();
+    card_->hide();
+    tip_->dismiss();
     setTool(!partitionTool_ || !hasRows());
     setFocus();
 }
 
 void StageView::cancel() {
-    card_->dismiss();
+    card_->hide();
+    tip_->dismiss();
     if (isPartitioning()) {
         setLine({});
         setTool(false);
     } else if (pressed_) {
         pressed_.reset();
         dragging_ = false;
+        player_.release(this);
     } else if (viewport_.isZoomed()) {
         viewport_.reset();
         update();

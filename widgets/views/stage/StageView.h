@@ -16,6 +16,7 @@
 /// Shows the stage in a window.
 namespace raftarium {
 
+class CardView;
 class HoverCard;
 struct AccessibleItem;
 
@@ -46,6 +47,13 @@ public:
     /// Marks the servers whose state differs in the other future.
     void setDiffering(const raft::ServerSet& servers);
 
+    /// Keeps this much height free in the upper left corner, for a control.
+    void setKeptCorner(int height);
+    /// A stage that a class sees has no cards, whatever the size of its letters.
+    void setHasCards(bool hasCards) { hasCards_ = hasCards; }
+    /// The row of committed entries is needless beside the table of logs.
+    void setShowsCommitted(bool shows);
+
     [[nodiscard]] QSize sizeHint() const override { return {960, 480}; }
     [[nodiscard]] QSize minimumSizeHint() const override { return {160, 120}; }
 
@@ -63,6 +71,9 @@ public slots:
 signals:
     /// The user asked for the context menu of a thing, or of the background.
     void menuWanted(const scene::Id& id, const QPoint& globalPlace);
+    /// The same from a card, whose actions need not be repeated.
+    void moreWanted(const scene::Id& id, const QPoint& globalPlace);
+    void sendWanted(raft::ServerId server);
     void detailsWanted(const scene::Id& id);
     void partitioningChanged(bool active);
     /// Says why a drawn line made no partition.
@@ -78,6 +89,7 @@ protected:
     void wheelEvent(QWheelEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
+    bool focusNextPrevChild(bool isNext) override;
     void leaveEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
@@ -93,6 +105,7 @@ private:
     void activate(const scene::Id& thing, QPoint globalPlace);
     [[nodiscard]] bool hasRows() const { return view_.options().hasRows(); }
     void setLine(std::vector<scene::Point> line);
+    bool openCard(const scene::Id& thing, QPoint place);
     void goToBranch();
     void setTool(bool active);
 
@@ -104,7 +117,11 @@ private:
     /// Paints a zoomed picture, for which the surface would have to keep too many pixels.
     PicturePainter painter_;
     Viewport viewport_;
-    HoverCard* card_;
+    HoverCard* tip_;
+    CardView* card_;
+    int keptCorner_ = 0;
+    bool showsCommitted_ = true;
+    bool hasCards_ = true;
 
     /// What the left button was pressed on, and where; the background is `Subject::nothing`.
     std::optional<scene::Id> pressed_;

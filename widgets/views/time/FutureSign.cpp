@@ -10,7 +10,8 @@ namespace raftarium {
 
 FutureSign::FutureSign(Session& session, const ViewState& view, QWidget* parent) : QToolButton(parent) {
     setObjectName(QStringLiteral("futureSign"));
-    setProperty("panelButton", true);
+    setProperty("quietButton", true);
+    setText(tr("future hidden"));
     setFocusPolicy(Qt::NoFocus);
     setAccessibleName(tr("The future is hidden"));
     setToolTip(tr("The future is hidden; K shows it again"));

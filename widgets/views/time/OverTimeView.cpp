@@ -74,6 +74,9 @@ void OverTimeView::setStretch(scene::Stretch stretch) {
 /// During playback, the present moment keeps its place; otherwise the stretch moves only when the moment would leave
 /// it.
 void OverTimeView::follow() {
+    if (opened_ && player_.isPlaying() && lastActivity() == opened_)
+        return update();
+    opened_.reset();
     const raft::Time now = session_.cluster().now();
     const raft::Time length = stretch_.to - stretch_.from;
     const bool isOutside = now < stretch_.from || now > stretch_.to - length / 50;
@@ -85,9 +88,15 @@ void OverTimeView::follow() {
 
 void OverTimeView::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    if (view_.closeUp())
-        stretch_ = *view_.closeUp();
+    const std::optional<scene::Stretch> activity = view_.closeUp() ? std::nullopt : lastActivity();
+    stretch_ = view_.closeUp().value_or(stretch_);
+    opened_.reset();
     follow();
+    if (activity && activity->from < stretch_.from) {
+        const raft::Time margin = std::max((activity->to - activity->from) / 6, kFirstStretch / 6);
+        setStretch({activity->from - margin, activity->to + margin});
+        opened_ = activity;
+    }
     view_.setCloseUp(stretch_);
 }
 

@@ -42,6 +42,8 @@ protected:
         bool isComplete = true;
     };
     [[nodiscard]] virtual Drawn draw(const scene::Stretch& stretch) = 0;
+    /// The latest stretch before the present moment that is worth opening on.
+    [[nodiscard]] virtual std::optional<scene::Stretch> lastActivity() const = 0;
 
     [[nodiscard]] Session& session() const { return session_; }
     [[nodiscard]] const Player& player() const { return player_; }
@@ -75,6 +77,8 @@ private:
     std::optional<QPointF> pressed_;
     scene::Stretch held_;
     bool isDragged_ = false;
+    /// The activity that it has opened on. It stays there while the run plays on and nothing else happens.
+    std::optional<scene::Stretch> opened_;
 };
 
 } // namespace raftarium

@@ -41,6 +41,23 @@ OverTimeView::Drawn SpaceTimeView::draw(const scene::Stretch& stretch) {
             frame.isComplete};
 }
 
+/// The last events that are more than heartbeats, as far as they follow each other closely.
+std::optional<scene::Stretch> SpaceTimeView::lastActivity() const {
+    constexpr raft::EventIndex kFarthest = 20'000;
+    constexpr raft::Time kLongest = 400'000;
+    const auto& history = session().timeline().history();
+    const raft::EventIndex now = session().events();
+    std::optional<scene::Stretch> found;
+    for (raft::EventIndex event = now; event > 0 && now - event < kFarthest; --event) {
+        const raft::EventRecord record = history.record(event - 1);
+        if (found && record.time < found->to - kLongest)
+            break;
+        if ((record.marks & raft::mark::kInteresting) != 0)
+            found = scene::Stretch{record.time, found ? found->to : record.time};
+    }
+    return found;
+}
+
 QString SpaceTimeView::describe(const scene::Id& id) {
     if (id.subject == scene::Subject::event && id.number < session().timeline().history().known()) {
         const scene::ExplainedEvent& event = book_.at(id.number);
@@ -60,7 +77,7 @@ SpaceTimePanel::SpaceTimePanel(Session& session, Player& player, ViewState& view
     , filter_(named("spaceTimeFilter", new QLineEdit))
     , order_(named("causalOrder", new QToolButton))
     , tools_(new QWidget) {
-    setWindowTitle(tr("scroll to zoom · click to go there"));
+    setWindowTitle(tr("arrows are messages, shaded wedges heartbeats · scroll to zoom"));
     setFocusProxy(diagram_);
     filter_->setPlaceholderText(tr("Filter: S1, term 2, RequestVote, x=3"));
     filter_->setAccessibleName(tr("Filter the messages and events"));

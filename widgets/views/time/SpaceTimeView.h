@@ -28,6 +28,7 @@ public slots:
 
 protected:
     [[nodiscard]] Drawn draw(const scene::Stretch& stretch) override;
+    [[nodiscard]] std::optional<scene::Stretch> lastActivity() const override;
 
 private:
     scene::EventBook& book_;

@@ -40,8 +40,9 @@ TransportBar::TransportBar(Session& session, Player& player, const ViewState& vi
     , speed_(named("speed", new QLabel))
     , slider_(named("speedSlider", new QSlider(Qt::Horizontal)))
     , row_(makeRow(this, {10, 2, 10, 2}, 6)) {
-    for (QAction* action : {actions.toStart, actions.previousInteresting, actions.back, actions.play, actions.forward,
-                            actions.nextInteresting, actions.toEnd}) {
+    // Its icon has the colour for the button's blue.
+    actions.play->setIconVisibleInMenu(false);
+    for (QAction* action : {actions.toStart, actions.back, actions.play, actions.forward, actions.toEnd}) {
         auto* button = new QToolButton;
         if (action == actions.play)
             button->setObjectName(QStringLiteral("play"));
@@ -54,6 +55,7 @@ TransportBar::TransportBar(Session& session, Player& player, const ViewState& vi
     setObjectName(QStringLiteral("transport"));
     row_->addSpacing(6);
     addWidgets(*row_, {clock_, count_, sign_, held_});
+    // What follows stands at the right, so that it stays in its place while these grow.
     row_->addStretch(1);
     row_->addWidget(makeSpeed());
     sizeButtons();
@@ -78,7 +80,10 @@ void TransportBar::sizeButtons() {
         button->setVisible(full_ || isMain || action == actions_.back || action == actions_.forward);
     }
     sign_->setSide(scaled(20));
-    slider_->setMinimumWidth(scaled(90));
+    sign_->setToolButtonStyle(full_ ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+    slider_->setFixedWidth(scaled(150));
+    speed_->setMinimumWidth(full_ ? speed_->fontMetrics().horizontalAdvance(tr("Speed: easy to follow")) + scaled(30)
+                                  : 0);
 }
 
 void TransportBar::setFull(bool full) {
@@ -89,7 +94,7 @@ void TransportBar::setFull(bool full) {
     showState();
 }
 
-void TransportBar::setBeside(QWidget* widget) { row_->insertWidget(row_->count() - 2, widget, 100); }
+void TransportBar::setBeside(QWidget* widget) { row_->insertWidget(row_->count() - 1, widget, 100); }
 
 void TransportBar::setMiddle(QWidget* widget) {
     if (middle_ == widget)
@@ -115,7 +120,6 @@ QWidget* TransportBar::makeSpeed() {
     slider_->setAccessibleName(tr("Speed"));
     slider_->setRange(0, scene::speedSteps() - 1);
     slider_->setPageStep(4);
-    slider_->setMaximumWidth(260);
     slider_->setFocusPolicy(Qt::TabFocus);
     slider_->setToolTip(tr("How fast logical time passes, from 1/500 to 100 times real time"));
     connect(slider_, &QSlider::valueChanged, this, [this](int step) { player_.setSpeed(scene::speedAt(step)); });
@@ -137,8 +141,15 @@ void TransportBar::showState() {
     held_->setVisible(player_.isPlaying() && player_.isHeld());
     const double reached = player_.reachedSpeed();
     const bool isTooSlow = player_.isPlaying() && reached > 0 && reached < kNoticeable * player_.speed();
-    const QString chosen = full_ ? speedWords(player_.speed()) : speedShort(player_.speed());
-    speed_->setText(isTooSlow ? tr("%1, actual %2").arg(chosen, speedShort(reached)) : chosen);
+    const bool isUsual = player_.speed() == scene::kOpeningSpeed;
+    const QString chosen = !full_    ? speedShort(player_.speed())
+                           : isUsual ? tr("Speed: easy to follow")
+                                     : speedWords(player_.speed());
+    // At the usual speed, the clock often waits for the reader.
+    speed_->setText(isTooSlow && !isUsual
+                        ? tr("%1; the computer manages %2").arg(speedShort(player_.speed()), speedShort(reached))
+                        : chosen);
+    speed_->setToolTip(speedWords(player_.speed()));
     const QSignalBlocker quiet(slider_);
     slider_->setValue(scene::stepOf(player_.speed()));
     drawIcons();

@@ -111,7 +111,7 @@ class Phone:
         self.phone.visit(self.site + "scenarios/")
         self.js("localStorage.clear()")
 
-    def open(self, end="", size=None):
+    def open(self, end="#library", size=None):
         self.phone.visit("about:blank")
         if size:
             self.phone.resize(*size)

@@ -101,6 +101,9 @@ class SiteTest(BrowserTest):
         cls.server.server_close()
         super().tearDownClass()
 
+    def open(self, end="#library", size=(914, 621), page=None):
+        super().open(end, size, page)
+
     def go(self, end):
         """Opens what an address names, in the page that is open."""
         self.js(f"{GO}({json.dumps(end)})")
