@@ -4024,8 +4024,8 @@ Szenario: %3
         <translation>Die ersten drei roten Linien sind die längsten. Im Paper schneiden 150 bis 155 ms viel besser ab. Dazu müssen Anfragen innerhalb dieser 5 ms ankommen, und unsere brauchen 5 bis 15 ms.</translation>
     </message>
     <message>
-        <source>For a chart of 1,000 crashes, open Figure 16 under “The paper” on the first page.</source>
-        <translation>Ein Diagramm aus 1.000 Abstürzen zeigt Abbildung 16 unter „Das Paper“ auf der ersten Seite.</translation>
+        <source>For a chart of 1,000 crashes, open Figure 16 under “The paper” in the library.</source>
+        <translation>Ein Diagramm aus 1.000 Abstürzen zeigt Abbildung 16 unter „Das Paper“ in der Bibliothek.</translation>
     </message>
     <message>
         <source>Another cluster, with the times of §9.3. S1 leads, messages take 7 to 8 ms, and heartbeats leave every 6 ms. The election timeouts will be set to 12 to 24 ms.</source>
@@ -4568,8 +4568,8 @@ Szenario: %3
         <translation>Was du als Nächstes lesen kannst</translation>
     </message>
     <message>
-        <source>As homework, let them bring about Figure 8 themselves: it is the last challenge on the program&apos;s first page.</source>
-        <translation>Als Hausaufgabe eignet sich, Abbildung 8 selbst nachzuspielen: Das ist die letzte Herausforderung auf der Startseite des Programms.</translation>
+        <source>As homework, let them bring about Figure 8 themselves: it is the last challenge in the program&apos;s library.</source>
+        <translation>Als Hausaufgabe eignet sich, Abbildung 8 selbst nachzuspielen: Das ist die letzte Herausforderung in der Bibliothek des Programms.</translation>
     </message>
     <message>
         <source>- Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm”: §5 has all of today.</source>
@@ -7357,6 +7357,10 @@ Szenario: %3
         <source>%1, at %2</source>
         <extracomment>A chart&apos;s value, and the time</extracomment>
         <translation>%1, bei %2</translation>
+    </message>
+    <message>
+        <source>%1 In numbers: %2</source>
+        <translation>%1 In Zahlen: %2</translation>
     </message>
 </context>
 <context>
@@ -11323,16 +11327,16 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Bühne</translation>
     </message>
     <message>
-        <source>Draw a line between the servers to separate, or a loop around some; Esc cancels.</source>
-        <translation>Zieh eine Linie zwischen die Server, die du trennen willst, oder eine Schleife um einige; Esc bricht ab.</translation>
-    </message>
-    <message>
         <source>That line separates nothing: all servers are on the same side of it.</source>
         <translation>Diese Linie trennt niemanden: Alle Server liegen auf derselben Seite.</translation>
     </message>
     <message>
         <source>Click the rows to cut off, or draw a line between them; Esc ends.</source>
         <translation>Klicke auf die Zeilen, die du abtrennen willst, oder ziehe eine Linie; Esc beendet das.</translation>
+    </message>
+    <message>
+        <source>Draw a line between the servers, or click those to cut off; Esc ends.</source>
+        <translation>Eine Linie zwischen die Server ziehen oder die anklicken, die abgeschnitten werden; Esc beendet.</translation>
     </message>
 </context>
 <context>
@@ -20235,10 +20239,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Rückgängig</translation>
     </message>
     <message>
-        <source>Draw a line between the servers.</source>
-        <translation>Zieh eine Linie zwischen den Servern.</translation>
-    </message>
-    <message>
         <source>A command for the leader</source>
         <translation>Ein Befehl für den Leader</translation>
     </message>
@@ -21831,10 +21831,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Abbildung</translation>
     </message>
     <message>
-        <source>beyond</source>
-        <translation>weiter als</translation>
-    </message>
-    <message>
         <source>%1 that it sends are blocked</source>
         <translation>%1 von ihm sind blockiert</translation>
     </message>
@@ -22614,10 +22610,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>no progress</source>
         <translation>kein Fortschritt</translation>
-    </message>
-    <message>
-        <source>unlike</source>
-        <translation>anders als</translation>
     </message>
     <message>
         <source>left out here: %1</source>
@@ -25266,8 +25258,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>es gibt keine Lektion %1; erlaubt: 1 bis %2</translation>
     </message>
     <message>
-        <source>there is no scenario “%1”; the first page lists them all</source>
-        <translation>es gibt kein Szenario „%1“; die Startseite zeigt alle</translation>
+        <source>there is no scenario “%1”; the library lists them all</source>
+        <translation>es gibt kein Szenario „%1“; die Bibliothek zeigt alle</translation>
     </message>
     <message>
         <source>this browser has not kept that run; “Share” makes a link that works everywhere</source>
@@ -29517,10 +29509,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Klicke auf den Leader und stoppe ihn</translation>
     </message>
     <message>
-        <source>Split the network with Partition</source>
-        <translation>Teile das Netz mit „Partition“</translation>
-    </message>
-    <message>
         <source>Drag the timeline back</source>
         <translation>Zieh die Zeitleiste zurück</translation>
     </message>
@@ -29627,6 +29615,30 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>in %1 ms</source>
         <translation>in %1 ms</translation>
+    </message>
+    <message>
+        <source>Its disk has its term, vote and log. The rest it must learn again.</source>
+        <translation>Term, Stimme und Log stehen auf seiner Platte. Den Rest muss er neu erfahren.</translation>
+    </message>
+    <message>
+        <source>This is a new run. Your last one is kept in the library.</source>
+        <translation>Das ist ein neuer Lauf. Der letzte bleibt in der Bibliothek.</translation>
+    </message>
+    <message>
+        <source>Draw a line between the servers, or tap one to cut it off.</source>
+        <translation>Eine Linie zwischen die Server ziehen oder einen antippen, um ihn abzuschneiden.</translation>
+    </message>
+    <message>
+        <source>unlike dissertation</source>
+        <translation>anders als Dissertation</translation>
+    </message>
+    <message>
+        <source>beyond dissertation</source>
+        <translation>weiter als Dissertation</translation>
+    </message>
+    <message>
+        <source>Isolate a server, or draw a partition</source>
+        <translation>Einen Server isolieren oder eine Partition zeichnen</translation>
     </message>
 </context>
 </TS>

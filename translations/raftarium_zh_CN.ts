@@ -4017,8 +4017,8 @@ Scenario: %3
         <translation>前三条红线最长。在论文中，150 到 155 ms 的表现好得多。那需要请求在这 5 ms 内到达，而我们的要 5 到 15 ms。</translation>
     </message>
     <message>
-        <source>For a chart of 1,000 crashes, open Figure 16 under “The paper” on the first page.</source>
-        <translation>要看 1000 次崩溃的图表，请在首页的“论文”中打开图 16。</translation>
+        <source>For a chart of 1,000 crashes, open Figure 16 under “The paper” in the library.</source>
+        <translation>要看 1000 次崩溃的图表，请在资料库的“论文”中打开图 16。</translation>
     </message>
     <message>
         <source>Another cluster, with the times of §9.3. S1 leads, messages take 7 to 8 ms, and heartbeats leave every 6 ms. The election timeouts will be set to 12 to 24 ms.</source>
@@ -4561,8 +4561,8 @@ Scenario: %3
         <translation>接下来读什么</translation>
     </message>
     <message>
-        <source>As homework, let them bring about Figure 8 themselves: it is the last challenge on the program&apos;s first page.</source>
-        <translation>作业可以是亲手重现图 8：它是程序首页上的最后一个挑战。</translation>
+        <source>As homework, let them bring about Figure 8 themselves: it is the last challenge in the program&apos;s library.</source>
+        <translation>作业可以是亲手重现图 8：它是程序资料库中的最后一个挑战。</translation>
     </message>
     <message>
         <source>- Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm”: §5 has all of today.</source>
@@ -7348,6 +7348,10 @@ Scenario: %3
         <extracomment>A chart&apos;s value, and the time</extracomment>
         <translation>%1，时间 %2</translation>
     </message>
+    <message>
+        <source>%1 In numbers: %2</source>
+        <translation>%1用数字来说：%2</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ChartsView</name>
@@ -7384,7 +7388,7 @@ Scenario: %3
     </message>
     <message>
         <source>set KEY VALUE, get KEY, del KEY, cas KEY EXPECTED NEW (press : to come here; Shift+Enter sends to the selected server)</source>
-        <translation>set 键 值、get 键、del 键、cas 键 期望值 新值（按 : 跳到这里；Shift+Enter 发给选中的服务器）</translation>
+        <translation>set KEY VALUE、get KEY、del KEY、cas KEY EXPECTED NEW（按 : 跳到这里；Shift+Enter 发给选中的服务器）</translation>
     </message>
     <message>
         <source>to %1</source>
@@ -11300,16 +11304,16 @@ Click to go to the event that wrote it.</source>
         <translation>舞台</translation>
     </message>
     <message>
-        <source>Draw a line between the servers to separate, or a loop around some; Esc cancels.</source>
-        <translation>在要隔开的服务器之间画一条线，或把几台圈起来；按 Esc 取消。</translation>
-    </message>
-    <message>
         <source>That line separates nothing: all servers are on the same side of it.</source>
         <translation>这条线什么也没有分开：所有服务器都在同一侧。</translation>
     </message>
     <message>
         <source>Click the rows to cut off, or draw a line between them; Esc ends.</source>
         <translation>点击要隔开的行，或在行之间画一条线；按 Esc 结束。</translation>
+    </message>
+    <message>
+        <source>Draw a line between the servers, or click those to cut off; Esc ends.</source>
+        <translation>在服务器之间画一条线，或单击要隔开的服务器；按 Esc 结束。</translation>
     </message>
 </context>
 <context>
@@ -23485,8 +23489,8 @@ Click to go to the event that wrote it.</source>
         <translation>没有第 %1 课；允许：1 到 %2</translation>
     </message>
     <message>
-        <source>there is no scenario “%1”; the first page lists them all</source>
-        <translation>没有场景“%1”；首页列出了所有场景</translation>
+        <source>there is no scenario “%1”; the library lists them all</source>
+        <translation>没有场景“%1”；资料库列出了所有场景</translation>
     </message>
     <message>
         <source>this browser has not kept that run; “Share” makes a link that works everywhere</source>
@@ -23683,10 +23687,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>That will not happen soon.</source>
         <translation>短时间内不会发生这种情况。</translation>
-    </message>
-    <message>
-        <source>Draw a line between the servers.</source>
-        <translation>在服务器之间画一条线。</translation>
     </message>
     <message>
         <source>A command for the leader</source>
@@ -24811,14 +24811,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Figure</source>
         <translation>图</translation>
-    </message>
-    <message>
-        <source>unlike</source>
-        <translation>不同于</translation>
-    </message>
-    <message>
-        <source>beyond</source>
-        <translation>超出</translation>
     </message>
     <message>
         <source>%1; %2</source>
@@ -29486,10 +29478,6 @@ Click to go to the event that wrote it.</source>
         <translation>点击领导者并停止它</translation>
     </message>
     <message>
-        <source>Split the network with Partition</source>
-        <translation>用“分区”分割网络</translation>
-    </message>
-    <message>
         <source>Drag the timeline back</source>
         <translation>把时间线往回拖</translation>
     </message>
@@ -29596,6 +29584,30 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>in %1 ms</source>
         <translation>%1 ms 后</translation>
+    </message>
+    <message>
+        <source>Its disk has its term, vote and log. The rest it must learn again.</source>
+        <translation>它的磁盘上保存着任期、投票和日志，其余的要重新获知。</translation>
+    </message>
+    <message>
+        <source>This is a new run. Your last one is kept in the library.</source>
+        <translation>这是一次新的运行。上一次运行保存在资料库中。</translation>
+    </message>
+    <message>
+        <source>Draw a line between the servers, or tap one to cut it off.</source>
+        <translation>在服务器之间画一条线，或轻点一台把它隔开。</translation>
+    </message>
+    <message>
+        <source>unlike dissertation</source>
+        <translation>不同于博士论文</translation>
+    </message>
+    <message>
+        <source>beyond dissertation</source>
+        <translation>超出博士论文</translation>
+    </message>
+    <message>
+        <source>Isolate a server, or draw a partition</source>
+        <translation>隔离一台服务器，或画出一个分区</translation>
     </message>
 </context>
 </TS>

@@ -13,7 +13,7 @@ struct FindArguments {
     QString language{};
 };
 
-/// Prints the hits of the first page's search. Returns the exit status, which is 0 even without any.
+/// Prints the hits of the library's search. Returns the exit status, which is 0 even without any.
 int printHits(const FindArguments& arguments, int& argc, char** argv);
 
 } // namespace raftarium

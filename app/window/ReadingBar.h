@@ -7,7 +7,7 @@
 class QLabel;
 class QToolButton;
 
-/// The bar above a run that was opened from the first page.
+/// The bar above a run that was opened from the library.
 namespace raftarium {
 
 class DowntimePage;

@@ -10,6 +10,7 @@
 #include "widgets/export/PictureFile.h"
 #include "widgets/lessons/TextSlideView.h"
 #include "widgets/paint/SheetPainter.h"
+#include "widgets/views/stage/CardView.h"
 #include "widgets/views/stage/LegendView.h"
 
 #include <QClipboard>
@@ -83,8 +84,8 @@ bool StageControl::eventFilter(QObject* /*watched*/, QEvent* event) {
 void StageControl::connectStage(StageView& stage) {
     stage.installEventFilter(this);
     connect(&stage, &StageView::menuWanted, &menus_, &ActionMenus::popup);
-    connect(&stage, &StageView::moreWanted, &menus_, &ActionMenus::popupMore);
-    connect(&stage, &StageView::sendWanted, this,
+    connect(&stage.card(), &CardView::menuWanted, &menus_, &ActionMenus::popupMore);
+    connect(&stage.card(), &CardView::sendWanted, this,
             [this](raft::ServerId server) { window_.part<CommandField>().submit(server); });
     connect(&stage, &StageView::detailsWanted, &menus_, &ActionMenus::detailsWanted);
     connect(&stage, &StageView::partitioningChanged, this, &StageControl::partitioningChanged);

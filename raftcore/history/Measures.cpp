@@ -8,6 +8,14 @@
 
 namespace raft {
 
+/// Whether somebody leads, and is not cut off from most of the servers.
+static bool hasHeardLeader(const Cluster& cluster) {
+    const ServerId leader = cluster.leader();
+    const auto hears = [&](const Host& each) { return !cluster.network().isCut(leader, each.id()); };
+    return leader != 0 &&
+           2 * std::count_if(cluster.hosts().begin(), cluster.hosts().end(), hears) > std::ssize(cluster.hosts());
+}
+
 void Spread::add(std::uint64_t value) { add(Spread{value, value, value, 1}); }
 
 void Spread::add(const Spread& later) {
@@ -112,7 +120,7 @@ void Measures::note(const Event& event, const Cluster& after) {
     }
     for (const InFlight& message : event.sent)
         ++messages_[static_cast<std::size_t>(message.message->kind())][column];
-    noteReasons(event, column, after.leader() != 0);
+    noteReasons(event, column, hasHeardLeader(after));
 }
 
 void Measures::noteServer(const Host& host, std::size_t column) {
@@ -166,7 +174,7 @@ void Measures::noteGuest(const Host& host, std::size_t column, Time now) {
     const Guest before = std::exchange(guests_[host.id()], last);
     const bool isNew = last.role != before.role || last.term != before.term;
     if (last.role == Role::candidate && isNew)
-        noteCampaign(now, cursor_->cluster().leader() != 0);
+        noteCampaign(now, hasHeardLeader(cursor_->cluster()));
     if (last.role != Role::leader)
         return;
     if (isNew) {

@@ -5,7 +5,7 @@
 #include "raftcore/library/Spelling.h"
 #include "raftcore/values/Text.h"
 
-// The search of the first page, in the window and on the web, and of `raftarium find`.
+// The search of the library, in the window and on the web, and of `raftarium find`.
 
 namespace raft {
 

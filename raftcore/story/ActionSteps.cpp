@@ -108,6 +108,9 @@ private:
             addSentences(step.text, {telling_.isSound ? QT_TRANSLATE_NOOP("text", "%1 has missed %2.")
                                                       : QT_TRANSLATE_NOOP("text", "%1 lacks %2."),
                                      {nameOf(id), commandNames(step.commands)}});
+        else if (telling_.isSound && action_.is<action::Restart>())
+            addSentences(step.text, {QT_TRANSLATE_NOOP(
+                                        "text", "Its disk has its term, vote and log. The rest it must learn again.")});
         return true;
     }
 
@@ -239,6 +242,9 @@ private:
         }
         if (!step.commands.empty())
             addSentences(step.text, {QT_TRANSLATE_NOOP("text", "It carries %1."), {commandNames(step.commands)}});
+        else if (telling_.isSound && action_.is<action::Restart>())
+            addSentences(step.text, {QT_TRANSLATE_NOOP(
+                                        "text", "Its disk has its term, vote and log. The rest it must learn again.")});
         return true;
     }
 

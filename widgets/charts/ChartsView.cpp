@@ -319,8 +319,9 @@ std::vector<AccessibleItem> ChartsPage::findItems() const {
     std::vector<AccessibleItem> items;
     for (std::size_t i = 0; i < std::min(plots_.size(), places_.size()); ++i) {
         const QRectF place(0, places_[i].first - kTitle, width(), places_[i].second + kTitle);
-        const QString words = sentences(
-            {plots_[i]->title(), plots_[i]->summary().isEmpty() ? plots_[i]->advice() : plots_[i]->summary()});
+        const QString words = plots_[i]->summary().isEmpty()
+                                  ? sentences({plots_[i]->title(), plots_[i]->advice()})
+                                  : tr("%1 In numbers: %2").arg(plots_[i]->title(), plots_[i]->summary());
         items.push_back({{scene::Subject::hint, 0, 0, i + 1}, words, place.toAlignedRect(), false});
     }
     return items;

@@ -443,7 +443,7 @@ std::string Page::partition(std::vector<Point> line) {
         each = each - Point{stage->place.x, stage->place.y};
     const Size size{stage->place.width, stage->place.height};
     const StageLayout layout = maker_.layout(size);
-    if (const raft::ServerId clicked = clickedRow(layout, line); clicked != 0)
+    if (const raft::ServerId clicked = clickedServer(layout, line); clicked != 0)
         return act(movedAcross(timeline_.present(), clicked));
     const auto sides = partedBy(layout, line, size);
     if (line.size() < 2 || sides[0].empty() || sides[1].empty()) {

@@ -7,7 +7,7 @@
 
 #include <optional>
 
-/// The paper and the search, for the first page of the web page.
+/// The paper and the search, for the library of the web page.
 namespace scene {
 
 class PageLibrary {

@@ -355,7 +355,7 @@ TEST_F(LessonPath, ARestartKeepsAPlanAndTheRepeatedQuestions) {
     press("leaveLesson");
     restart();
     EXPECT_EQ(lessons().guide(), nullptr);
-    EXPECT_TRUE(window().welcome().isVisible());
+    EXPECT_TRUE(window().player().isPlaying());
 }
 
 TEST_F(LessonPath, NothingFloatsOverStageAndMenusInASmallWindowWithLargeText) {

@@ -406,20 +406,6 @@ TEST_F(PanelsTest, WhyLeadsWithWhatHappenedAndThenGivesTheRule) {
     EXPECT_LT(find<QLabel>("whySentence")->y(), find<QLabel>("whyRule")->y());
 }
 
-TEST_F(PanelsTest, WhyHasTheSentenceWhileACaptionTakesItsPlace) {
-    window().resize(2400, 900);
-    chooseFromStage(serverId(1), {"Trigger election timeout"});
-    const auto* sentence = find<QLabel>("whySentence");
-    waitForRefresh();
-    ASSERT_FALSE(sentence->isVisible());
-
-    window().view().setSteps({{session().timeline().branch(), session().events(), "An election begins"}});
-    EXPECT_TRUE(tests::eventually([sentence] { return sentence->isVisible(); }));
-
-    window().view().setSteps({});
-    EXPECT_TRUE(tests::eventually([sentence] { return !sentence->isVisible(); }));
-}
-
 TEST_F(PanelsTest, ALinkInWhyGoesToTheCauseByKey) {
     electLeader();
     while (!find<QLabel>("whyLinks")->isVisible() || !find<QLabel>("whyLinks")->text().contains("href")) {
@@ -439,7 +425,7 @@ TEST_F(PanelsTest, ALinkInWhyGoesToTheCauseByKey) {
 TEST_F(PanelsTest, TheSpeedIsReadOutAsItIsSetByKey) {
     auto* slider = find<QSlider>("speedSlider");
     const auto* readout = find<QLabel>("speed");
-    EXPECT_EQ(readout->text(), "1/50 of real time");
+    EXPECT_EQ(readout->text(), "Speed: easy to follow");
     slider->setFocus();
 
     const auto turn = [slider](Qt::Key key, int times) {
@@ -509,26 +495,20 @@ TEST_F(PanelsTest, EveryKeyIsListedOnF1) {
         EXPECT_TRUE(listed.contains(QString(" %1 ").arg(expected))) << expected << " in " << listed.toStdString();
 }
 
-TEST_F(PanelsTest, AClosedPanelIsShownAsANameBesideThePlayButtons) {
+TEST_F(PanelsTest, AClosedPanelIsInAListBesideThePlayButtons) {
     Panel* logs = window().panels().panel("logsPanel");
+    const auto* list = find<QToolButton>("panelList");
     ASSERT_TRUE(logs->isVisible());
-    const auto named = [this](const QString& text) -> QToolButton* {
-        for (auto* button : find<QWidget>("panelNames")->findChildren<QToolButton*>()) {
-            if (button->text() == text && button->isVisible())
-                return button;
-        }
-        return nullptr;
-    };
-    EXPECT_EQ(named("Logs"), nullptr) << "what is open has its name on its card";
-    for (auto* button : find<QWidget>("upperCard")->findChildren<QToolButton*>()) {
-        if (button->isVisible() && button->accessibleName() == "Close")
-            QTest::mouseClick(button, Qt::LeftButton);
-    }
+    EXPECT_FALSE(list->isVisible());
+
+    key(Qt::Key_1, Qt::ControlModifier);
     EXPECT_FALSE(logs->isVisible());
-    ASSERT_NE(named("Logs"), nullptr);
+    ASSERT_TRUE(list->isVisible());
 
-    QTest::mouseClick(named("Logs"), Qt::LeftButton);
-
+    const QList<QAction*> entries = list->menu()->actions();
+    const auto entry = std::ranges::find(entries, QStringLiteral("Logs"), &QAction::iconText);
+    ASSERT_NE(entry, entries.end());
+    (*entry)->trigger();
     EXPECT_TRUE(logs->isVisible());
 }
 

@@ -77,7 +77,9 @@ static const scene::Picture* pictureOf(const QWidget& widget) {
 static QString clippedIn(const QWidget& widget) {
     const QFontMetrics metrics = widget.fontMetrics();
     const auto* label = qobject_cast<const QLabel*>(&widget);
-    if (label && !qobject_cast<const ElidedLabel*>(label) && !label->text().isEmpty()) {
+    // These two fit their texts to their room by themselves.
+    const bool fitsItself = qobject_cast<const ElidedLabel*>(label) || qobject_cast<const SentenceView*>(label);
+    if (label && !fitsItself && !label->text().isEmpty()) {
         const int needed = label->wordWrap() ? label->heightForWidth(label->width()) : label->sizeHint().height();
         if (needed > label->height() || label->minimumSizeHint().width() > label->width())
             return label->text();

@@ -149,7 +149,7 @@ TEST_F(CommandTest, WithoutALeaderItSaysSoAndDoesNothing) {
     submit("set x 1");
 
     EXPECT_EQ(cluster().requests().size(), 0U);
-    EXPECT_TRUE(answer().contains("no running server leads")) << answer().toStdString();
+    EXPECT_TRUE(answer().contains("was not sent, because there is no leader")) << answer().toStdString();
     EXPECT_EQ(field().text(), "set x 1");
 }
 

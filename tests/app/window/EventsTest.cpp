@@ -11,6 +11,11 @@ namespace raftarium {
 
 class EventsTest : public WindowTest {
 protected:
+    void SetUp() override {
+        WindowTest::SetUp();
+        showEveryEvent();
+    }
+
     [[nodiscard]] EventsView& events() { return *find<EventsView>("events"); }
 
     /// The events that the list must hold, read afresh from the run.

@@ -84,7 +84,9 @@ TEST_F(FrictionTest, ChangeConfigurationOffersToSwitchJointConsensusOn) {
 }
 
 TEST_F(FrictionTest, AfterOpeningAScenarioTheEventsFollowThePresent) {
+    showEveryEvent();
     electLeader();
+    waitForRefresh();
     auto& events = *find<EventsView>("events");
     events.verticalScrollBar()->triggerAction(QAbstractSlider::SliderToMinimum);
     ASSERT_FALSE(events.isFollowing());

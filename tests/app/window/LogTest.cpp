@@ -179,16 +179,15 @@ TEST_F(LogTest, HasDifferentToolsFromACluster) {
                            [&text](const QToolButton* each) { return each->isVisible() && each->text() == text; });
     };
     EXPECT_TRUE(isShown("Stop leader"));
-    EXPECT_FALSE(isShown("Your log"));
+    // The log's panel is offered only while there is a log.
+    const Panel* lines = window().panels().panel(QStringLiteral("linesPanel"));
+    EXPECT_FALSE(window().panels().isOffered(lines));
     window().files().open(write("out.log", kLog));
     waitForRefresh();
     EXPECT_FALSE(isShown("Stop leader"));
     EXPECT_TRUE(isShown("Log format…"));
     EXPECT_FALSE(window().findChild<CommandField*>()->isVisible());
-    // The log's panel is offered only while there is a log.
-    Panel* lines = window().panels().panel(QStringLiteral("linesPanel"));
-    window().panels().setOpen(lines, false);
-    EXPECT_TRUE(isShown("Your log"));
+    EXPECT_TRUE(window().panels().isOffered(lines));
 
     // Once correct servers take over, the user can act on them again.
     ASSERT_TRUE(session().act(raft::action::TakeOver()));

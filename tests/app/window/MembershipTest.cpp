@@ -51,18 +51,6 @@ TEST_F(MembershipTest, TheBackgroundMenuAddsALearnerThatCanBePromotedAndRemoved)
     EXPECT_FALSE(configurationOf(leader).members().contains(4));
 }
 
-TEST_F(MembershipTest, WithoutTheOptionsTheBackgroundMenuSaysWhyNobodyIsAdded) {
-    ASSERT_NE(electLeader(), 0U);
-
-    const QMenu* menu = backgroundMenu();
-    ASSERT_NE(menu, nullptr);
-    const QAction* entry = entryAt(*menu, {"Membership", "Add server S6"});
-
-    ASSERT_NE(entry, nullptr);
-    EXPECT_FALSE(entry->isEnabled());
-    EXPECT_FALSE(entry->toolTip().isEmpty());
-}
-
 TEST_F(MembershipTest, TheStageShowsTheTwoMajoritiesOfAJointConfiguration) {
     const raft::ServerId leader = openLed(3, true, false);
     ASSERT_NE(leader, 0U);

@@ -79,8 +79,9 @@ TEST_F(ReadingThePaper, ThePlaceIsRemembered) {
     openInPaper("Log compaction", "What goes into a snapshot?");
 
     restart();
+    find<QAction>("library")->trigger();
 
-    EXPECT_EQ(label("welcomeHeading"), "§7 Log compaction");
+    ASSERT_EQ(label("welcomeHeading"), "§7 Log compaction");
     EXPECT_EQ(find<QListWidget>("entries")->currentItem()->text(), "What goes into a snapshot?");
 }
 
@@ -144,17 +145,14 @@ TEST_F(ReadingThePaper, StepsHaveTheLettersOfThePaper) {
     EXPECT_EQ(window().findChildren<QToolButton*>("readingStep").constLast()->text(), "(d)");
 }
 
-TEST_F(ReadingThePaper, WhyAndTheFieldsStandSideBySide) {
+TEST_F(ReadingThePaper, TheFieldsOpenWithoutWideningTheWindow) {
     openInPaper("Committing entries", "Figure 8 (d)");
     window().stage().setFocus();
     key(Qt::Key_3);
-    key(Qt::Key_2, Qt::ControlModifier);
+    key(Qt::Key_3, Qt::ControlModifier);
     waitForRefresh();
 
-    const auto* fields = window().findChild<Inspector*>();
-    ASSERT_TRUE(fields->isVisible());
-    EXPECT_TRUE(find<QLabel>("whyEventHeading")->isVisible());
-    EXPECT_EQ(fields->height(), fields->parentWidget()->height());
+    EXPECT_TRUE(window().findChild<Inspector*>()->isVisible());
     EXPECT_EQ(window().width(), 683);
 }
 

@@ -83,12 +83,12 @@ TEST_F(ProtocolTest, AFormThatWasPutAsideStillNamesItsPreset) {
     auto* dialog = openForm("Protocol");
     auto* preset = dialog->findChild<QComboBox*>("preset");
     preset->setFocus();
-    QTest::keyClicks(preset, "production");
+    QTest::keyClick(preset, Qt::Key_End);
     QTest::keyClick(dialog, Qt::Key_Escape);
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     activate();
 
-    EXPECT_EQ(openForm("Protocol")->findChild<QComboBox*>("preset")->currentText(), "production");
+    EXPECT_EQ(openForm("Protocol")->findChild<QComboBox*>("preset")->currentText(), "As in production (production)");
 }
 
 TEST_F(ProtocolTest, EveryPresetCanBeChosenForANewRun) {
@@ -98,10 +98,11 @@ TEST_F(ProtocolTest, EveryPresetCanBeChosenForANewRun) {
         activate();
         auto* dialog = openForm("Protocol");
         auto* preset = dialog->findChild<QComboBox*>("preset");
-        EXPECT_EQ(preset->currentText(), "paper-basic") << "not that of the run before";
+        EXPECT_EQ(preset->currentText(), "Figure 2 alone (paper-basic)") << "not that of the run before";
         preset->setFocus();
-        QTest::keyClicks(preset, names[position]);
-        EXPECT_EQ(preset->currentText(), names[position]);
+        for (std::size_t i = 0; i < position; ++i)
+            QTest::keyClick(preset, Qt::Key_Down);
+        EXPECT_TRUE(preset->currentText().contains(names[position]));
 
         QTest::keyClick(dialog, Qt::Key_Return);
 

@@ -50,10 +50,10 @@ protected:
 };
 
 TEST_F(RowsInWindow, OneKeyAndOneButtonSwitchTheLayout) {
-    EXPECT_EQ(tabs(), "Logs Why Rules Ask");
+    EXPECT_EQ(tabs(), "Start Events Why Rules Ask");
     key(Qt::Key_Y);
     EXPECT_EQ(middleOf(scene::serverId(1)).x(), middleOf(scene::serverId(2)).x());
-    EXPECT_EQ(tabs(), "Why Rules Ask");
+    EXPECT_FALSE(find<QWidget>("logs")->isVisible());
     clickTool("switchLayout");
     EXPECT_FALSE(hasRows());
 }
@@ -130,7 +130,7 @@ TEST_F(RowsInWindow, ALessonInTheRingHasItsLogsBelowIt) {
     ASSERT_TRUE(hasRows());
     key(Qt::Key_Y);
 
-    EXPECT_EQ(tabs(), "Lesson Why Rules Ask");
+    EXPECT_EQ(tabs(), "Lesson Events Why Rules Ask");
     EXPECT_TRUE(find<QWidget>("logs")->isVisible());
     EXPECT_GT(find<QWidget>("aboveCard")->y(), stage().geometry().bottom());
 }
@@ -199,7 +199,7 @@ TEST_F(CalmWindow, BreakItOpensInTheMainAreaAtItsChosenMistake) {
 TEST_F(CalmWindow, KeysAndSavedViewsStillFindTheFormerPanels) {
     applyView(R"({"panels": ["inspector", "safety"]})", cluster(), window().view(), window().player(),
               window().panels());
-    EXPECT_EQ(tabs(), "Why Rules Ask");
+    EXPECT_EQ(tabs(), "Start Why Rules Ask");
     key(Qt::Key_1);
     for (const auto& [number, name] :
          {std::pair(Qt::Key_5, "safety"), {Qt::Key_4, "rules"}, {Qt::Key_3, "inspector"}, {Qt::Key_1, "logs"}}) {

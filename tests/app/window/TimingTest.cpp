@@ -170,12 +170,12 @@ TEST_F(TimingTest, APresetThatTheClusterRejectsIsNotShownAsApplied) {
     ASSERT_TRUE(session().act(raft::action::RemoveServer{cluster().leader() == 5 ? 4U : 5U}));
     session().seekTime(2'000'000, 5000);
     auto* preset = find<QComboBox>("preset");
-    ASSERT_TRUE(tests::eventually([&] { return preset->currentText() == "dissertation"; }));
+    ASSERT_TRUE(tests::eventually([&] { return preset->currentText().contains("dissertation"); }));
 
     turn("preset", Qt::Key_Down);
 
     EXPECT_EQ(cluster().options(), raft::presetAt(2)) << "production has configurations in force when applied";
-    EXPECT_EQ(preset->currentText(), QStringLiteral("dissertation"));
+    EXPECT_TRUE(preset->currentText().contains("dissertation"));
 }
 
 TEST_F(TimingTest, EveryFeatureIsSwitchedOnAndOff) {

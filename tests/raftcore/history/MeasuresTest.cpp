@@ -122,6 +122,27 @@ TEST(Measures, ReportAnElectionOnlyIfItsStartIsKnown) {
     EXPECT_EQ(longest(part).count, 0U);
 }
 
+TEST(Measures, CountFailedRoundsWhileTheLeaderIsCutOff) {
+    ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 7);
+    configuration.timing.electionTimers = TimerMode::manual;
+    Timeline timeline(configuration);
+    ASSERT_TRUE(timeline.act(action::Timeout{1}));
+    timeline.seekTime(100'000);
+    ASSERT_TRUE(timeline.act(action::Partition{{{1}}}));
+    ASSERT_TRUE(timeline.act(action::Timeout{2}) && timeline.act(action::Timeout{3}));
+    timeline.seekTime(300'000);
+    ASSERT_TRUE(timeline.act(action::Timeout{2}));
+    timeline.seekTime(500'000);
+
+    Measures measures(timeline, 0, 500'000);
+    measures.read(500'000, 1'000);
+
+    Spread all;
+    for (const Spread& each : measures.elections())
+        all.add(each);
+    EXPECT_GT(all.greatest, 200'000U);
+}
+
 TEST(Measures, DoNotCountACommandThatWasLost) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 7);
     configuration.options.noOp = true;

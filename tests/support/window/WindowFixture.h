@@ -304,6 +304,12 @@ protected:
         stage().repaint();
         return textsIn(stage().picture());
     }
+    /// Opens the tab Events on its list of all events.
+    void showEveryEvent() {
+        window().panels().bringUp(QStringLiteral("eventsPanel"));
+        find<QAbstractButton>("everyEvent")->setChecked(true);
+        waitForRefresh();
+    }
     /// Clicks the button of an action at the top of the window.
     void clickTool(const char* action) {
         for (auto* button : find<QWidget>("top")->findChildren<QToolButton*>()) {

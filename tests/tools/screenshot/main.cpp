@@ -6,6 +6,7 @@
 #include "widgets/jobs/OwnRaft.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/views/stage/AccessibleItems.h"
+#include "widgets/views/stage/StageView.h"
 
 #include <QClipboard>
 #include <QPainter>
@@ -57,6 +58,45 @@ static bool label(QPixmap& picture, const MainWindow& window, const QStringList&
     return true;
 }
 
+/// Plays as a first visit would: a command is sent, and the leader is stopped from its card. Saves each frame, under
+/// `pattern` with its number in place of %1.
+static bool film(MainWindow& window, const QString& pattern) {
+    constexpr int kFramesPerSecond = 15;
+    int frames = 0;
+    bool isSaved = true;
+    const auto shoot = [&](double seconds, bool moves) {
+        for (int i = 0; i < seconds * kFramesPerSecond; ++i) {
+            // The film has its own clock, so that it looks the same on a slow machine.
+            if (moves) {
+                window.player().play();
+                window.player().advance(1.0 / kFramesPerSecond);
+            }
+            window.player().hold(&window);
+            QTest::qWait(30);
+            window.player().release(&window);
+            isSaved = isSaved && window.grab().save(pattern.arg(frames++, 4, 10, QChar('0')));
+        }
+    };
+    const auto leader = [&window] { return window.session().cluster().leader(); };
+    const auto elect = [&] {
+        while (leader() == 0)
+            shoot(0.2, true);
+    };
+    elect();
+    shoot(2, true);
+    QTest::mouseClick(window.findChild<QAbstractButton*>(QStringLiteral("sendCommand")), Qt::LeftButton);
+    shoot(5, true);
+    auto* stage = window.findChild<StageView*>();
+    QTest::mouseClick(stage, Qt::LeftButton, {}, stage->placeOf(scene::serverId(leader())).center());
+    shoot(1.5, false);
+    QTest::mouseClick(stage->findChild<QPushButton*>(), Qt::LeftButton);
+    settle();
+    window.view().select({});
+    elect();
+    shoot(5, true);
+    return isSaved;
+}
+
 static int takePicture(const QCommandLineParser& parser) {
     const QStringList names = parser.positionalArguments();
     ProgramWindow program(raft::ClusterConfiguration::ofSize(parser.value("servers").toUInt(), 7));
@@ -82,6 +122,8 @@ static int takePicture(const QCommandLineParser& parser) {
     window.player().pause();
     if (parser.isSet("event"))
         window.session().seek(parser.value("event").toULongLong());
+    if (parser.isSet("film"))
+        return film(window, names.value(0)) ? 0 : 1;
     if (const uint server = parser.value("select").toUInt(); server != 0)
         window.view().select(scene::serverId(server));
     for (const QString& panel : parser.values("panel"))
@@ -131,6 +173,7 @@ int main(int argc, char** argv) {
          {"dark", "In the dark theme"},
          {"contrast", "In the theme with high contrast"},
          {"servers", "How many servers there are without a file", "count", "5"},
+         {"film", "Films a first visit, into pictures with their number in place of %1"},
          {"select", "Selects a server", "number", "0"},
          {"panel", "Brings the panel with this object name up; can be repeated", "name"},
          {"big", "Gives the panel with this object name the big place", "name"},

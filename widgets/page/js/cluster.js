@@ -34,7 +34,11 @@ export function showSize() {
   size.hidden = !cluster || now().layout !== "ring" || Boolean(now().lesson);
   if (size.hidden) return 0;
   const change = (sign, name, servers) => {
-    const made = button(sign, () => begin({ ...cluster, servers }, !site.visitNow()?.isChanged));
+    const made = button(sign, () => {
+      const isChanged = Boolean(site.visitNow()?.isChanged);
+      begin({ ...cluster, servers }, !isChanged);
+      if (isChanged) notice(say("newCluster"));
+    });
     made.setAttribute("aria-label", say(name));
     made.disabled = servers < 1 || servers > mostServers;
     return made;

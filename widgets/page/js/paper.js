@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The guide to the paper and the hits of a search, as lists on the first page, and the bar above a run that was opened from them.
+// The guide to the paper and the hits of a search, as lists in the library, and the bar above a run that was opened from them.
 
 import { button, element, find, plain } from "./elements.js";
 import * as store from "./keeping.js";
@@ -10,7 +10,7 @@ import { peek } from "./program.js";
 /** @param {string} id */
 export const entryOf = id => lookUp({ id })[0];
 
-/** Shows the first page with the section of a place in the paper; with the contents if `place` is empty.
+/** Shows the library with the section of a place in the paper; with the contents if `place` is empty.
  * @param {string} place */
 export const showPlace = place => site.goHome({ subject: "paper", place });
 

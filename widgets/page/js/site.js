@@ -22,7 +22,7 @@ import { closeSheet, notice, sheet } from "./sheets.js";
 /** @typedef {import("./keeping.js").Visit} Visit */
 
 let language = "en", isDrawing = false, lastCluster = "";
-/** @type {Visit | null} What the program has open; nothing on the first page. */
+/** @type {Visit | null} What the program has open; nothing in the library. */
 let visit = null;
 /** @type {any} The log that is open: its files, and the text of a file that says what its lines mean. */
 let log = null;
@@ -159,7 +159,7 @@ function show(next) {
 
 const newId = () => Date.now().toString(36) + Math.random().toString(36).slice(2, 6);
 
-/** Shows a visit, as a new entry of the history or in place of the present one. Details on the first page are only a step on
+/** Shows a visit, as a new entry of the history or in place of the present one. Details in the library are only a step on
  * the way: Back leads to their list. */
 export function enter(wanted, replaces = Boolean(history.state?.detail)) {
   const id = wanted.id ?? newId(), next = { id, address: "#saved=" + id, ...wanted };
@@ -215,7 +215,7 @@ function keptVisit(id) {
   return found;
 }
 
-/** The visit that an address names; nothing for the first page. */
+/** The visit that an address names; nothing for the library. */
 async function namedBy(address) {
   const wanted = new URLSearchParams(address.slice(1)), name = wanted.get("scenario");
   const step = Number(wanted.get("step")) >= 1 ? Math.floor(Number(wanted.get("step"))) - 1 : undefined;

@@ -13,10 +13,12 @@ std::string Words::say(const raft::Text& text) const {
 
 std::string Words::section(std::string text) const {
     // Only these words occur among the numbers: "unlike D 4.1", "beyond D 3.10".
-    for (const char* word : {QT_TRANSLATE_NOOP("text", "Figure"), QT_TRANSLATE_NOOP("text", "unlike"),
-                             QT_TRANSLATE_NOOP("text", "beyond")}) {
-        if (const std::size_t at = text.find(word); at != std::string::npos)
-            text.replace(at, std::string(word).size(), translated(word));
+    using Wording = std::pair<std::string_view, const char*>;
+    for (const auto& [given, said] : {Wording("Figure", QT_TRANSLATE_NOOP("text", "Figure")),
+                                      Wording("unlike D", QT_TRANSLATE_NOOP("text", "unlike dissertation")),
+                                      Wording("beyond D", QT_TRANSLATE_NOOP("text", "beyond dissertation"))}) {
+        if (const std::size_t at = text.find(given); at != std::string::npos)
+            text.replace(at, given.size(), translated(said));
     }
     for (std::size_t at = text.find("D "); at != std::string::npos; at = text.find("D ", at + 1))
         text.replace(at, 1, translated(QT_TRANSLATE_NOOP("text", "dissertation")));

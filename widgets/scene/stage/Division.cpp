@@ -97,6 +97,10 @@ std::vector<Source> sourcesOf(const StageFacts& facts, const StageLayout& layout
     for (const Seat& seat : layout.seats) {
         const std::size_t side = facts.sideOf(seat.id);
         sources.push_back({seat.center, side});
+        // It does not cross the link to a neighbour on the same side, which would look cut.
+        const Seat& next = &seat == &layout.seats.back() ? layout.seats.front() : *std::next(&seat);
+        if (!layout.rows && facts.sideOf(next.id) == side)
+            sources.push_back({between(seat.center, next.center, 0.5), side});
         // The line keeps clear of the ends of logs, too.
         const Point tail = seat.tail.center();
         if (!seat.tail.empty())
@@ -401,12 +405,13 @@ std::array<std::vector<raft::ServerId>, 2> partedBy(const StageLayout& layout, c
     return sides;
 }
 
-raft::ServerId clickedRow(const StageLayout& layout, const std::vector<Point>& line) {
+raft::ServerId clickedServer(const StageLayout& layout, const std::vector<Point>& line) {
     const auto isFar = [&line](Point each) { return distance(each, line.front()) > kSmallestHit / 2; };
-    if (!layout.rows || line.empty() || std::any_of(line.begin(), line.end(), isFar))
+    if (line.empty() || std::any_of(line.begin(), line.end(), isFar))
         return 0;
     for (const Seat& seat : layout.seats) {
-        if (std::abs(seat.center.y - line.front().y) <= layout.rows->logs.rowStep / 2)
+        if (layout.rows ? std::abs(seat.center.y - line.front().y) <= layout.rows->logs.rowStep / 2
+                        : distance(seat.center, line.front()) <= seat.radius)
             return seat.id;
     }
     return 0;

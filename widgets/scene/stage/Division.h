@@ -32,8 +32,8 @@ void drawDivision(Sketch& sketch, const Division& division, const StageLayout& l
 std::array<std::vector<raft::ServerId>, 2> partedBy(const StageLayout& layout, const std::vector<Point>& line,
                                                     Size size);
 
-/// The server in whose row a line lies that is no more than a click; 0 for any other line, and in the ring.
-raft::ServerId clickedRow(const StageLayout& layout, const std::vector<Point>& line);
+/// The server in whose row or disc a line lies that is no more than a click; 0 for any other line.
+raft::ServerId clickedServer(const StageLayout& layout, const std::vector<Point>& line);
 
 /// A drawn line, completed to divide the whole stage: an open line extended to the edges, a loop closed.
 std::vector<Point> completed(const std::vector<Point>& line, Size size);

@@ -3,7 +3,7 @@
 
 namespace scene {
 
-static Rect cornerFor(Size size, const raft::Message& message, const StageLayout& layout) {
+static Rect cornerFor(Size size, const raft::Message& message, const StageLayout& layout, double keptCorner) {
     const Rect& area = layout.area;
     const auto covered = [&](const Rect& card) {
         double sum = 0;
@@ -17,14 +17,15 @@ static Rect cornerFor(Size size, const raft::Message& message, const StageLayout
     };
     std::vector<Rect> corners;
     for (const double x : {area.right() - size.width, area.left()}) {
-        for (const double y : {area.top(), area.bottom() - size.height})
+        for (const double y : {area.top() + (x == area.left() ? keptCorner : 0), area.bottom() - size.height})
             corners.push_back({x, y, size.width, size.height});
     }
     return *std::min_element(corners.begin(), corners.end(),
                              [&](const Rect& a, const Rect& b) { return covered(a) < covered(b); });
 }
 
-void drawMessageCard(Sketch& sketch, const OpenMessage& open, const MessageWords& said, const StageLayout& layout) {
+void drawMessageCard(Sketch& sketch, const OpenMessage& open, const MessageWords& said, const StageLayout& layout,
+                     double keptCorner) {
     const auto both = [](const std::string& a, const std::string& b) {
         return a + (a.empty() || b.empty() ? "" : " · ") + b;
     };
@@ -39,7 +40,7 @@ void drawMessageCard(Sketch& sketch, const OpenMessage& open, const MessageWords
         size.width = std::max(size.width, sketch.measure().width(line, bold) + step);
     if (size.width > layout.area.width || size.height > layout.area.height / 3 || layout.sizes.tailsBelow)
         return;
-    const Rect card = cornerFor(size, *open.message, layout);
+    const Rect card = cornerFor(size, *open.message, layout, keptCorner);
     const Theme& theme = sketch.theme();
     sketch.show({Subject::opened, 0, 0, open.id});
     sketch.box(card, 8, theme.stage, {theme.accent, 1.6, {}});

@@ -10,6 +10,7 @@ namespace scene {
 
 /// The card stands in the corner where it covers least, above all of the sender and the receiver. A stage that is too
 /// small has none.
-void drawMessageCard(Sketch& sketch, const OpenMessage& open, const MessageWords& said, const StageLayout& layout);
+void drawMessageCard(Sketch& sketch, const OpenMessage& open, const MessageWords& said, const StageLayout& layout,
+                     double keptCorner);
 
 } // namespace scene

@@ -426,8 +426,8 @@ std::vector<ReplacedTag> ServerGlyph::tags(const std::vector<LostFact>& lost, co
         tag.place = around(tag.place.center(), measure.width(tag.text, font) + font.size / 2, tag.place.height);
     }
     for (ReplacedTag& tag : found) {
-        // At the top of the stage, a tag hangs below its cell.
-        if (tag.place.y < 2)
+        // At the top of the stage, and below the server's data, a tag hangs below its cell.
+        if (tag.place.y < 2 || (layout.sizes.tailsBelow && !fact.data.empty()))
             tag.place.y = seat.tail.bottom() - 1;
         tag.place.x = std::max(2.0, std::min(tag.place.x, layout.area.right() + 6 - tag.place.width));
     }

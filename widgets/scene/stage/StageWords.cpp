@@ -89,7 +89,8 @@ public:
                 drawSide(i);
         }
         if (const auto open = openMessage(frame_))
-            drawMessageCard(sketch_, *open, wordsOf(*open, frame_.cluster, canvas_.words), layout_);
+            drawMessageCard(sketch_, *open, wordsOf(*open, frame_.cluster, canvas_.words), layout_,
+                            frame_.options.keptCorner);
         else if (frame_.isStepping && !frame_.options.lesson.reveals)
             drawKey();
         return std::move(sketch_).layer(LayerKind::words, true);

@@ -11,9 +11,10 @@ namespace scene {
 enum class Try : std::uint8_t { command, stop, partition, rewind };
 
 inline constexpr const char* kInvitation = QT_TRANSLATE_NOOP("text", "This is a real Raft cluster. Try to break it.");
-inline constexpr std::array kTryTexts{
-    QT_TRANSLATE_NOOP("text", "Send a command"), QT_TRANSLATE_NOOP("text", "Click the leader, and stop it"),
-    QT_TRANSLATE_NOOP("text", "Split the network with Partition"), QT_TRANSLATE_NOOP("text", "Drag the timeline back")};
+inline constexpr std::array kTryTexts{QT_TRANSLATE_NOOP("text", "Send a command"),
+                                      QT_TRANSLATE_NOOP("text", "Click the leader, and stop it"),
+                                      QT_TRANSLATE_NOOP("text", "Isolate a server, or draw a partition"),
+                                      QT_TRANSLATE_NOOP("text", "Drag the timeline back")};
 
 /// Those that the run shows to be done, each as the bit of its number.
 unsigned triesDoneIn(const raft::Timeline& timeline);

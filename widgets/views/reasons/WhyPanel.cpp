@@ -167,6 +167,11 @@ void WhyPanel::refresh() {
 /// Resizes every text immediately: with a deferred layout, they would be painted over each other.
 void WhyPanel::layOutNow() {
     QWidget* inside = widget();
+    QStringList texts;
+    for (const QLabel* label : inside->findChildren<QLabel*>())
+        texts += label->isHidden() ? QString() : label->text();
+    if (std::exchange(laidOut_, texts) == texts)
+        return;
     inside->layout()->activate();
     const int width = viewport()->width();
     inside->resize(width, std::max(viewport()->height(), inside->layout()->heightForWidth(width)));

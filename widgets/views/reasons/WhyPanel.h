@@ -84,6 +84,8 @@ private:
     /// The event that the panel explains.
     raft::Event shown_;
     ThrottledUpdate* updater_;
+    /// The texts for which the sizes were last computed.
+    QStringList laidOut_;
 };
 
 } // namespace raftarium

@@ -200,7 +200,7 @@ void CardView::settle() {
         double cost =
             100 * covered(anchor_) + 4 * QLineF(middle, nearest).length() + QLineF(middle, place.center()).length();
         for (const QRect& server : servers_)
-            cost += covered(server);
+            cost += 20 * covered(server);
         return cost;
     };
     QRect best(room.topLeft(), size());

@@ -49,8 +49,6 @@ StageView::StageView(Session& session, Player& player, ViewState& view, const sc
     connect(&view, &ViewState::themeChanged, this, onChange);
     connect(tip_, &HoverCard::thingChanged, this, onChange);
     connect(&session, &Session::runReplaced, this, [this] { columnsBack_ = 0; });
-    connect(card_, &CardView::menuWanted, this, &StageView::moreWanted);
-    connect(card_, &CardView::sendWanted, this, &StageView::sendWanted);
     connect(card_, &CardView::detailsWanted, this, &StageView::detailsWanted);
     connect(card_, &CardView::acted, this, [this] { view_.select({}); });
     connect(&view, &ViewState::selectionChanged, card_, [this] {
@@ -107,10 +105,9 @@ scene::Frame StageView::frame() const {
     frame.columnsBack = static_cast<raft::Index>(columnsBack_);
     // An introduction gives its own instructions on what to draw.
     if (partitionTool_ && line_.empty() && !frame.options.lesson.reveals)
-        frame.hint =
-            (hasRows() ? tr("Click the rows to cut off, or draw a line between them; Esc ends.")
-                       : tr("Draw a line between the servers to separate, or a loop around some; Esc cancels."))
-                .toStdString();
+        frame.hint = (hasRows() ? tr("Click the rows to cut off, or draw a line between them; Esc ends.")
+                                : tr("Draw a line between the servers, or click those to cut off; Esc ends."))
+                         .toStdString();
     return frame;
 }
 
@@ -467,7 +464,7 @@ void StageView::finishLine() {
     const scene::StageLayout layout = scene::stageLayout(frame(), view_.canvasFor(*this));
     const auto sides = scene::partedBy(layout, line, pictureSize());
     setLine({});
-    if (const raft::ServerId clicked = scene::clickedRow(layout, line); clicked != 0) {
+    if (const raft::ServerId clicked = scene::clickedServer(layout, line); clicked != 0) {
         session_.act(scene::movedAcross(session_.cluster(), clicked));
         return;
     }

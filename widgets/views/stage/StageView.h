@@ -34,6 +34,8 @@ public:
     [[nodiscard]] std::optional<scene::Id> thingAt(QPointF place) const;
     /// The rectangle of a thing in the widget; empty if it is not visible.
     [[nodiscard]] QRect placeOf(const scene::Id& id) const;
+    /// The card that a click opens beside a thing.
+    [[nodiscard]] CardView& card() const { return *card_; }
     /// All servers, links or messages in the picture, in the order in which they are selected.
     [[nodiscard]] std::vector<scene::Id> things(scene::Subject subject) const;
     [[nodiscard]] QString describe(const scene::Id& id) const;
@@ -71,9 +73,6 @@ public slots:
 signals:
     /// The user asked for the context menu of a thing, or of the background.
     void menuWanted(const scene::Id& id, const QPoint& globalPlace);
-    /// The same from a card, whose actions need not be repeated.
-    void moreWanted(const scene::Id& id, const QPoint& globalPlace);
-    void sendWanted(raft::ServerId server);
     void detailsWanted(const scene::Id& id);
     void partitioningChanged(bool active);
     /// Says why a drawn line made no partition.
