@@ -8088,80 +8088,8 @@ Szenario: %3
 <context>
     <name>raftarium::ExportChoices</name>
     <message>
-        <source>Large screen: MP4</source>
-        <translation>Großer Bildschirm: MP4</translation>
-    </message>
-    <message>
-        <source>Web site: WebM</source>
-        <translation>Website: WebM</translation>
-    </message>
-    <message>
-        <source>README: GIF below 10 MB</source>
-        <translation>README: GIF unter 10 MB</translation>
-    </message>
-    <message>
-        <source>README: MP4 below 10 MB</source>
-        <translation>README: MP4 unter 10 MB</translation>
-    </message>
-    <message>
-        <source>%1 × %2</source>
-        <translation>%1 × %2</translation>
-    </message>
-    <message>
-        <source>For</source>
-        <translation>Für</translation>
-    </message>
-    <message>
-        <source>Pixels</source>
-        <translation>Pixel</translation>
-    </message>
-    <message>
-        <source>Frames per second</source>
-        <translation>Bilder pro Sekunde</translation>
-    </message>
-    <message>
         <source>Format</source>
         <translation>Format</translation>
-    </message>
-    <message>
-        <source>PNG</source>
-        <translation>PNG</translation>
-    </message>
-    <message>
-        <source>SVG</source>
-        <translation>SVG</translation>
-    </message>
-    <message>
-        <source>PDF</source>
-        <translation>PDF</translation>
-    </message>
-    <message>
-        <source>Content</source>
-        <translation>Inhalt</translation>
-    </message>
-    <message>
-        <source>Stage</source>
-        <translation>Bühne</translation>
-    </message>
-    <message>
-        <source>Stage and sentence</source>
-        <translation>Bühne und Satz</translation>
-    </message>
-    <message>
-        <source>Logs</source>
-        <translation>Logs</translation>
-    </message>
-    <message>
-        <source>Space-time diagram</source>
-        <translation>Raum-Zeit-Diagramm</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>Diagramme</translation>
-    </message>
-    <message>
-        <source>Stage, captions and logs</source>
-        <translation>Bühne, Bildtexte und Logs</translation>
     </message>
     <message>
         <source>Which moment</source>
@@ -8170,90 +8098,6 @@ Szenario: %3
     <message>
         <source>This moment</source>
         <translation>Dieser Moment</translation>
-    </message>
-    <message>
-        <source>Each bookmark</source>
-        <translation>Jedes Lesezeichen</translation>
-    </message>
-    <message>
-        <source>Each event</source>
-        <translation>Jedes Ereignis</translation>
-    </message>
-    <message>
-        <source>A picture for</source>
-        <translation>Ein Bild für</translation>
-    </message>
-    <message>
-        <source>Each notable event</source>
-        <translation>Jedes wichtige Ereignis</translation>
-    </message>
-    <message>
-        <source>Events, as a table</source>
-        <translation>Ereignisse als Tabelle</translation>
-    </message>
-    <message>
-        <source>Events, as JSON Lines</source>
-        <translation>Ereignisse als JSON Lines</translation>
-    </message>
-    <message>
-        <source>Client operations, as a table</source>
-        <translation>Was die Clients taten, als Tabelle</translation>
-    </message>
-    <message>
-        <source>The final state</source>
-        <translation>Der Endzustand</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>Von</translation>
-    </message>
-    <message>
-        <source>To</source>
-        <translation>Bis</translation>
-    </message>
-    <message>
-        <source>Speed</source>
-        <translation>Tempo</translation>
-    </message>
-    <message>
-        <source>As in this window</source>
-        <translation>Wie in diesem Fenster</translation>
-    </message>
-    <message>
-        <source>0.5 s per event</source>
-        <translation>Je Ereignis 0,5 s</translation>
-    </message>
-    <message>
-        <source>1 s per event</source>
-        <translation>Je Ereignis 1 s</translation>
-    </message>
-    <message>
-        <source>Theme</source>
-        <translation>Farbschema</translation>
-    </message>
-    <message>
-        <source>Light</source>
-        <translation>Hell</translation>
-    </message>
-    <message>
-        <source>Dark</source>
-        <translation>Dunkel</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>Zeitleiste</translation>
-    </message>
-    <message>
-        <source>Pause at captions</source>
-        <translation>Bei Bildtexten anhalten</translation>
-    </message>
-    <message>
-        <source>The reader may stop servers and submit commands</source>
-        <translation>Wer die Seite liest, darf Server anhalten und Befehle senden</translation>
-    </message>
-    <message>
-        <source>Include all branches, and what comes after “To”</source>
-        <translation>Mit allen Zweigen und allem, was nach „Bis“ kommt</translation>
     </message>
     <message>
         <source>%1 · %2 s</source>
@@ -8265,28 +8109,8 @@ Szenario: %3
         <translation>Anfang</translation>
     </message>
     <message>
-        <source>There are no captions</source>
-        <translation>Es gibt keine Bildtexte</translation>
-    </message>
-    <message>
         <source>End</source>
         <translation>Ende</translation>
-    </message>
-    <message>
-        <source>Follow the reader&apos;s system</source>
-        <translation>Wie beim Leser eingestellt</translation>
-    </message>
-    <message>
-        <source>For paper</source>
-        <translation>Für Papier</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>Größe</translation>
-    </message>
-    <message>
-        <source>To fit the length</source>
-        <translation>Wie die Länge es verlangt</translation>
     </message>
     <message>
         <source> s</source>
@@ -8294,144 +8118,8 @@ Szenario: %3
         <translation> s</translation>
     </message>
     <message>
-        <source>Length</source>
-        <translation>Länge</translation>
-    </message>
-    <message>
-        <source>Grey, for paper</source>
-        <translation>Grau, für Papier</translation>
-    </message>
-    <message>
-        <source>Text as outlines</source>
-        <translation>Text als Umrisse</translation>
-    </message>
-    <message>
-        <source>Looks the same in every program, but can no longer be searched or changed</source>
-        <translation>Sieht in jedem Programm gleich aus, lässt sich aber nicht mehr durchsuchen oder ändern</translation>
-    </message>
-    <message>
-        <source>%1 × %2 pixels</source>
-        <translation>%1 × %2 Pixel</translation>
-    </message>
-    <message>
-        <source>%1 × %2 mm</source>
-        <translation>%1 × %2 mm</translation>
-    </message>
-    <message>
-        <source>Servers&apos; states, as JSON Lines</source>
-        <translation>Zustände der Server als JSON Lines</translation>
-    </message>
-    <message>
-        <source>A log for ShiViz</source>
-        <translation>Ein Log für ShiViz</translation>
-    </message>
-    <message>
-        <source>A trace in etcd&apos;s format</source>
-        <translation>Ein Trace, wie etcd ihn schreibt</translation>
-    </message>
-    <message>
-        <source>Story</source>
-        <translation>Geschichte</translation>
-    </message>
-    <message>
-        <source>Everything</source>
-        <translation>Alles</translation>
-    </message>
-    <message>
-        <source>Opens with</source>
-        <translation>Beginnt mit</translation>
-    </message>
-    <message>
-        <source>Most telling moment</source>
-        <translation>Aussagekräftigster Moment</translation>
-    </message>
-    <message>
-        <source>Column, %1 mm</source>
-        <translation>Spalte, %1 mm</translation>
-    </message>
-    <message>
-        <source>Page, %1 mm</source>
-        <translation>Seite, %1 mm</translation>
-    </message>
-    <message>
-        <source>Each bookmark of all branches</source>
-        <translation>Jedes Lesezeichen aller Zweige</translation>
-    </message>
-    <message>
-        <source>Layout</source>
-        <translation>Anordnung</translation>
-    </message>
-    <message>
-        <source>Ring</source>
-        <translation>Kreis</translation>
-    </message>
-    <message>
-        <source>Rows</source>
-        <translation>Zeilen</translation>
-    </message>
-    <message>
-        <source>Subtitles: VTT</source>
-        <translation>Untertitel: VTT</translation>
-    </message>
-    <message>
-        <source>All bookmarks in one figure</source>
-        <translation>Alle Lesezeichen in einer Abbildung</translation>
-    </message>
-    <message>
-        <source>Legend</source>
-        <translation>Legende</translation>
-    </message>
-    <message>
-        <source>Show all branches</source>
-        <translation>Alle Zweige zeigen</translation>
-    </message>
-    <message>
-        <source>Projector: MP4</source>
-        <translation>Projektor: MP4</translation>
-    </message>
-    <message>
-        <source>PowerPoint, Keynote, Impress: PPTX</source>
-        <translation>PowerPoint, Keynote oder Impress: PPTX</translation>
-    </message>
-    <message>
-        <source>Beamer, or any viewer: PDF</source>
-        <translation>LaTeX Beamer oder PDF-Betrachter: PDF</translation>
-    </message>
-    <message>
-        <source>Google Slides: a GIF for each step</source>
-        <translation>Google Slides: ein GIF pro Schritt</translation>
-    </message>
-    <message>
-        <source>reveal.js: an MP4 for each step</source>
-        <translation>reveal.js: ein MP4 pro Schritt</translation>
-    </message>
-    <message>
-        <source>Any other: a PNG for each step</source>
-        <translation>Alle anderen: ein PNG pro Schritt</translation>
-    </message>
-    <message>
-        <source>Play each step as a clip</source>
-        <translation>Jeden Schritt als Clip abspielen</translation>
-    </message>
-    <message>
-        <source>Include the speaker&apos;s notes</source>
-        <translation>Mit den Vortragsnotizen</translation>
-    </message>
-    <message>
-        <source>Each key moment</source>
-        <translation>Jeder wichtige Moment</translation>
-    </message>
-    <message>
-        <source>All key moments in one figure</source>
-        <translation>Alle wichtigen Momente in einem Bild</translation>
-    </message>
-    <message>
-        <source>As in each example</source>
-        <translation>Wie im jeweiligen Beispiel</translation>
-    </message>
-    <message>
-        <source>Best for small panels</source>
-        <translation>Passend für Teilbilder</translation>
+        <source>The turning point</source>
+        <translation>Dem Wendepunkt</translation>
     </message>
 </context>
 <context>
@@ -8511,6 +8199,18 @@ Szenario: %3
         <source>%1 of %2 s</source>
         <extracomment>Seconds of a video</extracomment>
         <translation>%1 von %2 s</translation>
+    </message>
+    <message>
+        <source>Tick the steps to show. Double-click one to reword it.</source>
+        <translation>Hake die Schritte an, die gezeigt werden. Ein Doppelklick ändert den Text.</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Schritte</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>Ausgelassen</translation>
     </message>
 </context>
 <context>
@@ -19683,14 +19383,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 ist keine Größe für ein Bild</translation>
     </message>
     <message>
-        <source>the stretch has no bookmarks</source>
-        <translation>der Abschnitt hat keine Lesezeichen</translation>
-    </message>
-    <message>
-        <source>allowed: a picture for each event</source>
-        <translation>erlaubt: ein Bild für jedes Ereignis</translation>
-    </message>
-    <message>
         <source>these would be %1 pictures</source>
         <translation>das wären %1 Bilder</translation>
     </message>
@@ -20431,8 +20123,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>AppendEntries, Regel 2 des Empfängers</translation>
     </message>
     <message>
-        <source>Entries are refused unless the log holds an entry at prevLogIndex whose term is prevLogTerm.</source>
-        <translation>Einträge werden abgelehnt, wenn im Log direkt vor ihnen kein Eintrag mit dem Term steht, den der Leader dort hat.</translation>
+        <source>Entries are accepted only if the log holds an entry at prevLogIndex whose term is prevLogTerm.</source>
+        <translation>Einträge werden nur angenommen, wenn im Log direkt vor ihnen ein Eintrag mit dem Term steht, den der Leader dort hat.</translation>
     </message>
     <message>
         <source>AppendEntries, receiver&apos;s rule 3</source>
@@ -29639,6 +29331,326 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Isolate a server, or draw a partition</source>
         <translation>Einen Server isolieren oder eine Partition zeichnen</translation>
+    </message>
+    <message>
+        <source>PowerPoint, Keynote, Impress: PPTX</source>
+        <translation>PowerPoint, Keynote oder Impress: PPTX</translation>
+    </message>
+    <message>
+        <source>Beamer, or any viewer: PDF</source>
+        <translation>LaTeX Beamer oder PDF-Betrachter: PDF</translation>
+    </message>
+    <message>
+        <source>Google Slides: a GIF for each step</source>
+        <translation>Google Slides: ein GIF pro Schritt</translation>
+    </message>
+    <message>
+        <source>reveal.js: an MP4 for each step</source>
+        <translation>reveal.js: ein MP4 pro Schritt</translation>
+    </message>
+    <message>
+        <source>Any other: a PNG for each step</source>
+        <translation>Alle anderen: ein PNG pro Schritt</translation>
+    </message>
+    <message>
+        <source>GIF below 10 MB</source>
+        <translation>GIF unter 10 MB</translation>
+    </message>
+    <message>
+        <source>MP4 below 10 MB</source>
+        <translation>MP4 unter 10 MB</translation>
+    </message>
+    <message>
+        <source>Projector: MP4</source>
+        <translation>Projektor: MP4</translation>
+    </message>
+    <message>
+        <source>Large screen: MP4</source>
+        <translation>Großer Bildschirm: MP4</translation>
+    </message>
+    <message>
+        <source>Web site: WebM</source>
+        <translation>Website: WebM</translation>
+    </message>
+    <message>
+        <source>Subtitles: VTT</source>
+        <translation>Untertitel: VTT</translation>
+    </message>
+    <message>
+        <source>Events, as a table</source>
+        <translation>Ereignisse als Tabelle</translation>
+    </message>
+    <message>
+        <source>Events, as JSON Lines</source>
+        <translation>Ereignisse als JSON Lines</translation>
+    </message>
+    <message>
+        <source>Client operations, as a table</source>
+        <translation>Was die Clients taten, als Tabelle</translation>
+    </message>
+    <message>
+        <source>The final state</source>
+        <translation>Der Endzustand</translation>
+    </message>
+    <message>
+        <source>Servers&apos; states, as JSON Lines</source>
+        <translation>Zustände der Server als JSON Lines</translation>
+    </message>
+    <message>
+        <source>A log for ShiViz</source>
+        <translation>Ein Log für ShiViz</translation>
+    </message>
+    <message>
+        <source>A trace in etcd&apos;s format</source>
+        <translation>Ein Trace, wie etcd ihn schreibt</translation>
+    </message>
+    <message>
+        <source>This moment</source>
+        <translation>Dieser Moment</translation>
+    </message>
+    <message>
+        <source>A file for each step</source>
+        <translation>Eine Datei je Schritt</translation>
+    </message>
+    <message>
+        <source>A file for each event</source>
+        <translation>Eine Datei je Ereignis</translation>
+    </message>
+    <message>
+        <source>The steps in one figure</source>
+        <translation>Die Schritte in einer Abbildung</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>Zweige</translation>
+    </message>
+    <message>
+        <source>This branch</source>
+        <translation>Dieser Zweig</translation>
+    </message>
+    <message>
+        <source>All branches</source>
+        <translation>Alle Zweige</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>Bis</translation>
+    </message>
+    <message>
+        <source>Opens with</source>
+        <translation>Beginnt mit</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Story</source>
+        <translation>Geschichte</translation>
+    </message>
+    <message>
+        <source>Every event</source>
+        <translation>Jedes Ereignis</translation>
+    </message>
+    <message>
+        <source>A picture for</source>
+        <translation>Ein Bild für</translation>
+    </message>
+    <message>
+        <source>Each step</source>
+        <translation>Jeden Schritt</translation>
+    </message>
+    <message>
+        <source>Each notable event</source>
+        <translation>Jedes wichtige Ereignis</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>Tempo</translation>
+    </message>
+    <message>
+        <source>As in this window</source>
+        <translation>Wie in diesem Fenster</translation>
+    </message>
+    <message>
+        <source>0.5 s per event</source>
+        <translation>Je Ereignis 0,5 s</translation>
+    </message>
+    <message>
+        <source>1 s per event</source>
+        <translation>Je Ereignis 1 s</translation>
+    </message>
+    <message>
+        <source>At a caption</source>
+        <translation>Bei einem Bildtext</translation>
+    </message>
+    <message>
+        <source>Pause for 2 s</source>
+        <translation>2 s anhalten</translation>
+    </message>
+    <message>
+        <source>No pause</source>
+        <translation>Nicht anhalten</translation>
+    </message>
+    <message>
+        <source>Length</source>
+        <translation>Länge</translation>
+    </message>
+    <message>
+        <source>Frames per second</source>
+        <translation>Bilder pro Sekunde</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Column, 85 mm</source>
+        <translation>Spalte, 85 mm</translation>
+    </message>
+    <message>
+        <source>Page, 170 mm</source>
+        <translation>Seite, 170 mm</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>Bereiche</translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation>Bühne</translation>
+    </message>
+    <message>
+        <source>Stage and sentence</source>
+        <translation>Bühne und Satz</translation>
+    </message>
+    <message>
+        <source>Stage and logs</source>
+        <translation>Bühne und Logs</translation>
+    </message>
+    <message>
+        <source>Stage and timeline</source>
+        <translation>Bühne und Zeitleiste</translation>
+    </message>
+    <message>
+        <source>Stage, logs and timeline</source>
+        <translation>Bühne, Logs und Zeitleiste</translation>
+    </message>
+    <message>
+        <source>Stage and space-time</source>
+        <translation>Bühne und Raum-Zeit</translation>
+    </message>
+    <message>
+        <source>Space-time diagram</source>
+        <translation>Raum-Zeit-Diagramm</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>Diagramme</translation>
+    </message>
+    <message>
+        <source>Stage, captions and logs</source>
+        <translation>Bühne, Bildtexte und Logs</translation>
+    </message>
+    <message>
+        <source>Layout</source>
+        <translation>Anordnung</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
+    </message>
+    <message>
+        <source>Ring</source>
+        <translation>Kreis</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>Zeilen</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>Rollen</translation>
+    </message>
+    <message>
+        <source>Theme</source>
+        <translation>Farbschema</translation>
+    </message>
+    <message>
+        <source>Follow the reader&apos;s system</source>
+        <translation>Wie beim Leser eingestellt</translation>
+    </message>
+    <message>
+        <source>For paper</source>
+        <translation>Für Papier</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>Hell</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>Dunkel</translation>
+    </message>
+    <message>
+        <source>Grey, for paper</source>
+        <translation>Grau, für Papier</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>As letters</source>
+        <translation>Als Buchstaben</translation>
+    </message>
+    <message>
+        <source>As outlines</source>
+        <translation>Als Umrisse</translation>
+    </message>
+    <message>
+        <source>Include the speaker&apos;s notes</source>
+        <translation>Mit den Vortragsnotizen</translation>
+    </message>
+    <message>
+        <source>Still pictures instead of clips</source>
+        <translation>Standbilder statt Clips</translation>
+    </message>
+    <message>
+        <source>The reader can only watch</source>
+        <translation>Leser können nur zusehen</translation>
+    </message>
+    <message>
+        <source>Leave out other branches, and what comes after “To”</source>
+        <translation>Andere Zweige und alles nach „Bis“ weglassen</translation>
+    </message>
+    <message>
+        <source>no step is ticked, so there is nothing to show</source>
+        <translation>kein Schritt ist angehakt, also gibt es nichts zu zeigen</translation>
+    </message>
+    <message>
+        <source>this message does not arrive</source>
+        <translation>diese Nachricht kommt nicht an</translation>
+    </message>
+    <message>
+        <source>it may still be lost; the number is its term</source>
+        <translation>er kann noch verloren gehen; die Zahl ist sein Term</translation>
+    </message>
+    <message>
+        <source>an entry of term %1 stood here before</source>
+        <translation>hier stand vorher ein Eintrag aus Term %1</translation>
+    </message>
+    <message>
+        <source>all up to index %1, in one block</source>
+        <translation>alles bis Index %1, in einem Block</translation>
+    </message>
+    <message>
+        <source>choosing the steps to export</source>
+        <translation>Wahl der Schritte für den Export</translation>
     </message>
 </context>
 </TS>

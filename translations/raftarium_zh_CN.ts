@@ -8074,80 +8074,8 @@ Scenario: %3
 <context>
     <name>raftarium::ExportChoices</name>
     <message>
-        <source>Large screen: MP4</source>
-        <translation>大屏幕：MP4</translation>
-    </message>
-    <message>
-        <source>Web site: WebM</source>
-        <translation>网站：WebM</translation>
-    </message>
-    <message>
-        <source>README: GIF below 10 MB</source>
-        <translation>README：小于 10 MB 的 GIF</translation>
-    </message>
-    <message>
-        <source>README: MP4 below 10 MB</source>
-        <translation>README：小于 10 MB 的 MP4</translation>
-    </message>
-    <message>
-        <source>%1 × %2</source>
-        <translation>%1 × %2</translation>
-    </message>
-    <message>
-        <source>For</source>
-        <translation>用途</translation>
-    </message>
-    <message>
-        <source>Pixels</source>
-        <translation>像素</translation>
-    </message>
-    <message>
-        <source>Frames per second</source>
-        <translation>每秒帧数</translation>
-    </message>
-    <message>
         <source>Format</source>
         <translation>格式</translation>
-    </message>
-    <message>
-        <source>PNG</source>
-        <translation>PNG</translation>
-    </message>
-    <message>
-        <source>SVG</source>
-        <translation>SVG</translation>
-    </message>
-    <message>
-        <source>PDF</source>
-        <translation>PDF</translation>
-    </message>
-    <message>
-        <source>Content</source>
-        <translation>内容</translation>
-    </message>
-    <message>
-        <source>Stage</source>
-        <translation>舞台</translation>
-    </message>
-    <message>
-        <source>Stage and sentence</source>
-        <translation>舞台和说明</translation>
-    </message>
-    <message>
-        <source>Logs</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>Space-time diagram</source>
-        <translation>时空图</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>图表</translation>
-    </message>
-    <message>
-        <source>Stage, captions and logs</source>
-        <translation>舞台、字幕和日志</translation>
     </message>
     <message>
         <source>Which moment</source>
@@ -8158,149 +8086,9 @@ Scenario: %3
         <translation>此刻</translation>
     </message>
     <message>
-        <source>Each bookmark</source>
-        <translation>每个书签</translation>
-    </message>
-    <message>
-        <source>Each event</source>
-        <translation>每个事件</translation>
-    </message>
-    <message>
-        <source>Each bookmark of all branches</source>
-        <translation>所有分支的每个书签</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>尺寸</translation>
-    </message>
-    <message>
-        <source>A picture for</source>
-        <translation>出图时机</translation>
-    </message>
-    <message>
-        <source>Each notable event</source>
-        <translation>每个重要事件</translation>
-    </message>
-    <message>
-        <source>Events, as a table</source>
-        <translation>事件（表格）</translation>
-    </message>
-    <message>
-        <source>Events, as JSON Lines</source>
-        <translation>事件（JSON Lines）</translation>
-    </message>
-    <message>
-        <source>Client operations, as a table</source>
-        <translation>客户端操作（表格）</translation>
-    </message>
-    <message>
-        <source>The final state</source>
-        <translation>最终状态</translation>
-    </message>
-    <message>
-        <source>Servers&apos; states, as JSON Lines</source>
-        <translation>服务器状态（JSON Lines）</translation>
-    </message>
-    <message>
-        <source>A log for ShiViz</source>
-        <translation>供 ShiViz 使用的日志</translation>
-    </message>
-    <message>
-        <source>A trace in etcd&apos;s format</source>
-        <translation>etcd 格式的跟踪记录</translation>
-    </message>
-    <message>
-        <source>Story</source>
-        <translation>故事主线</translation>
-    </message>
-    <message>
-        <source>Everything</source>
-        <translation>全部</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>从</translation>
-    </message>
-    <message>
-        <source>To</source>
-        <translation>到</translation>
-    </message>
-    <message>
-        <source>Opens with</source>
-        <translation>开场画面</translation>
-    </message>
-    <message>
-        <source>Most telling moment</source>
-        <translation>最有代表性的时刻</translation>
-    </message>
-    <message>
-        <source>Speed</source>
-        <translation>速度</translation>
-    </message>
-    <message>
-        <source>As in this window</source>
-        <translation>与本窗口相同</translation>
-    </message>
-    <message>
-        <source>0.5 s per event</source>
-        <translation>每个事件 0.5 s</translation>
-    </message>
-    <message>
-        <source>1 s per event</source>
-        <translation>每个事件 1 s</translation>
-    </message>
-    <message>
-        <source>To fit the length</source>
-        <translation>按时长调整</translation>
-    </message>
-    <message>
         <source> s</source>
         <extracomment>Seconds</extracomment>
         <translation> s</translation>
-    </message>
-    <message>
-        <source>Length</source>
-        <translation>时长</translation>
-    </message>
-    <message>
-        <source>Theme</source>
-        <translation>主题</translation>
-    </message>
-    <message>
-        <source>Light</source>
-        <translation>浅色</translation>
-    </message>
-    <message>
-        <source>Dark</source>
-        <translation>深色</translation>
-    </message>
-    <message>
-        <source>Grey, for paper</source>
-        <translation>灰度，用于打印</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>时间轴</translation>
-    </message>
-    <message>
-        <source>Pause at captions</source>
-        <translation>遇到字幕时暂停</translation>
-    </message>
-    <message>
-        <source>Text as outlines</source>
-        <translation>文字转为轮廓</translation>
-    </message>
-    <message>
-        <source>Looks the same in every program, but can no longer be searched or changed</source>
-        <translation>在任何程序中显示效果都一样，但无法再搜索或修改</translation>
-    </message>
-    <message>
-        <source>The reader may stop servers and submit commands</source>
-        <translation>允许读者停止服务器和发送命令</translation>
-    </message>
-    <message>
-        <source>Include all branches, and what comes after “To”</source>
-        <translation>包含所有分支，以及“到”所选时刻之后的内容</translation>
     </message>
     <message>
         <source>%1 · %2 s</source>
@@ -8312,112 +8100,12 @@ Scenario: %3
         <translation>开头</translation>
     </message>
     <message>
-        <source>There are no captions</source>
-        <translation>没有字幕</translation>
-    </message>
-    <message>
         <source>End</source>
         <translation>结尾</translation>
     </message>
     <message>
-        <source>%1 × %2 pixels</source>
-        <translation>%1 × %2 像素</translation>
-    </message>
-    <message>
-        <source>%1 × %2 mm</source>
-        <translation>%1 × %2 mm</translation>
-    </message>
-    <message>
-        <source>Column, %1 mm</source>
-        <translation>单栏，%1 mm</translation>
-    </message>
-    <message>
-        <source>Page, %1 mm</source>
-        <translation>整页，%1 mm</translation>
-    </message>
-    <message>
-        <source>Follow the reader&apos;s system</source>
-        <translation>跟随读者的系统</translation>
-    </message>
-    <message>
-        <source>For paper</source>
-        <translation>用于打印</translation>
-    </message>
-    <message>
-        <source>Layout</source>
-        <translation>布局</translation>
-    </message>
-    <message>
-        <source>Ring</source>
-        <translation>环形</translation>
-    </message>
-    <message>
-        <source>Rows</source>
-        <translation>分行</translation>
-    </message>
-    <message>
-        <source>Subtitles: VTT</source>
-        <translation>字幕：VTT</translation>
-    </message>
-    <message>
-        <source>All bookmarks in one figure</source>
-        <translation>所有书签合成一张图</translation>
-    </message>
-    <message>
-        <source>Legend</source>
-        <translation>图例</translation>
-    </message>
-    <message>
-        <source>Show all branches</source>
-        <translation>显示所有分支</translation>
-    </message>
-    <message>
-        <source>Projector: MP4</source>
-        <translation>投影仪：MP4</translation>
-    </message>
-    <message>
-        <source>PowerPoint, Keynote, Impress: PPTX</source>
-        <translation>PowerPoint、Keynote 或 Impress：PPTX</translation>
-    </message>
-    <message>
-        <source>Beamer, or any viewer: PDF</source>
-        <translation>Beamer 或任意阅读器：PDF</translation>
-    </message>
-    <message>
-        <source>Google Slides: a GIF for each step</source>
-        <translation>Google 幻灯片：每步一个 GIF</translation>
-    </message>
-    <message>
-        <source>reveal.js: an MP4 for each step</source>
-        <translation>reveal.js：每步一个 MP4</translation>
-    </message>
-    <message>
-        <source>Any other: a PNG for each step</source>
-        <translation>其他程序：每步一张 PNG</translation>
-    </message>
-    <message>
-        <source>Play each step as a clip</source>
-        <translation>每一步以短片播放</translation>
-    </message>
-    <message>
-        <source>Include the speaker&apos;s notes</source>
-        <translation>包含演讲者备注</translation>
-    </message>
-    <message>
-        <source>Each key moment</source>
-        <translation>每个关键时刻</translation>
-    </message>
-    <message>
-        <source>All key moments in one figure</source>
-        <translation>所有关键时刻合为一图</translation>
-    </message>
-    <message>
-        <source>As in each example</source>
-        <translation>与各示例相同</translation>
-    </message>
-    <message>
-        <source>Best for small panels</source>
-        <translation>适合小图</translation>
+        <source>The turning point</source>
+        <translation>转折点</translation>
     </message>
 </context>
 <context>
@@ -8496,6 +8184,18 @@ Scenario: %3
         <source>%1 of %2 s</source>
         <extracomment>Seconds of a video</extracomment>
         <translation>第 %1 秒，共 %2 秒</translation>
+    </message>
+    <message>
+        <source>Tick the steps to show. Double-click one to reword it.</source>
+        <translation>勾选要显示的步骤。双击可改写文字。</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>已省略</translation>
     </message>
 </context>
 <context>
@@ -22035,8 +21735,8 @@ Click to go to the event that wrote it.</source>
         <translation>AppendEntries，接收方规则 2</translation>
     </message>
     <message>
-        <source>Entries are refused unless the log holds an entry at prevLogIndex whose term is prevLogTerm.</source>
-        <translation>除非日志在 prevLogIndex 处有任期为 prevLogTerm 的条目，否则拒绝这些条目。</translation>
+        <source>Entries are accepted only if the log holds an entry at prevLogIndex whose term is prevLogTerm.</source>
+        <translation>只有日志在 prevLogIndex 处有任期为 prevLogTerm 的条目，才接受这些条目。</translation>
     </message>
     <message>
         <source>AppendEntries, receiver&apos;s rule 3</source>
@@ -23230,14 +22930,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>allowed: %1 to %2 pixels wide, and at most %2 high</source>
         <translation>允许：宽 %1 到 %2 像素，高最多 %2 像素</translation>
-    </message>
-    <message>
-        <source>the stretch has no bookmarks</source>
-        <translation>这一段没有书签</translation>
-    </message>
-    <message>
-        <source>allowed: a picture for each event</source>
-        <translation>允许：每个事件一张图片</translation>
     </message>
     <message>
         <source>these would be %1 pictures</source>
@@ -28998,7 +28690,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>The votes of term %1 split %2 between %3, so nobody has a majority.</source>
-        <translation>任期 %1 的选票在 %3 之间分成 %2，所以谁也没有得到多数。</translation>
+        <translation>任期 %1 的选票在 %3 之间分成 %2，所以谁也没有得到多数派的选票。</translation>
     </message>
     <message>
         <source>%1 becomes leader.</source>
@@ -29608,6 +29300,326 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Isolate a server, or draw a partition</source>
         <translation>隔离一台服务器，或画出一个分区</translation>
+    </message>
+    <message>
+        <source>PowerPoint, Keynote, Impress: PPTX</source>
+        <translation>PowerPoint、Keynote 或 Impress：PPTX</translation>
+    </message>
+    <message>
+        <source>Beamer, or any viewer: PDF</source>
+        <translation>Beamer 或任意阅读器：PDF</translation>
+    </message>
+    <message>
+        <source>Google Slides: a GIF for each step</source>
+        <translation>Google 幻灯片：每步一个 GIF</translation>
+    </message>
+    <message>
+        <source>reveal.js: an MP4 for each step</source>
+        <translation>reveal.js：每步一个 MP4</translation>
+    </message>
+    <message>
+        <source>Any other: a PNG for each step</source>
+        <translation>其他程序：每步一张 PNG</translation>
+    </message>
+    <message>
+        <source>GIF below 10 MB</source>
+        <translation>小于 10 MB 的 GIF</translation>
+    </message>
+    <message>
+        <source>MP4 below 10 MB</source>
+        <translation>小于 10 MB 的 MP4</translation>
+    </message>
+    <message>
+        <source>Projector: MP4</source>
+        <translation>投影仪：MP4</translation>
+    </message>
+    <message>
+        <source>Large screen: MP4</source>
+        <translation>大屏幕：MP4</translation>
+    </message>
+    <message>
+        <source>Web site: WebM</source>
+        <translation>网站：WebM</translation>
+    </message>
+    <message>
+        <source>Subtitles: VTT</source>
+        <translation>字幕：VTT</translation>
+    </message>
+    <message>
+        <source>Events, as a table</source>
+        <translation>事件（表格）</translation>
+    </message>
+    <message>
+        <source>Events, as JSON Lines</source>
+        <translation>事件（JSON Lines）</translation>
+    </message>
+    <message>
+        <source>Client operations, as a table</source>
+        <translation>客户端操作（表格）</translation>
+    </message>
+    <message>
+        <source>The final state</source>
+        <translation>最终状态</translation>
+    </message>
+    <message>
+        <source>Servers&apos; states, as JSON Lines</source>
+        <translation>服务器状态（JSON Lines）</translation>
+    </message>
+    <message>
+        <source>A log for ShiViz</source>
+        <translation>供 ShiViz 使用的日志</translation>
+    </message>
+    <message>
+        <source>A trace in etcd&apos;s format</source>
+        <translation>etcd 格式的跟踪记录</translation>
+    </message>
+    <message>
+        <source>This moment</source>
+        <translation>此刻</translation>
+    </message>
+    <message>
+        <source>A file for each step</source>
+        <translation>每个步骤一个文件</translation>
+    </message>
+    <message>
+        <source>A file for each event</source>
+        <translation>每个事件一个文件</translation>
+    </message>
+    <message>
+        <source>The steps in one figure</source>
+        <translation>各步骤合为一张图</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>This branch</source>
+        <translation>当前分支</translation>
+    </message>
+    <message>
+        <source>All branches</source>
+        <translation>所有分支</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>从</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>到</translation>
+    </message>
+    <message>
+        <source>Opens with</source>
+        <translation>开场画面</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>Story</source>
+        <translation>故事主线</translation>
+    </message>
+    <message>
+        <source>Every event</source>
+        <translation>每个事件</translation>
+    </message>
+    <message>
+        <source>A picture for</source>
+        <translation>出图时机</translation>
+    </message>
+    <message>
+        <source>Each step</source>
+        <translation>每个步骤</translation>
+    </message>
+    <message>
+        <source>Each notable event</source>
+        <translation>每个重要事件</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>速度</translation>
+    </message>
+    <message>
+        <source>As in this window</source>
+        <translation>与本窗口相同</translation>
+    </message>
+    <message>
+        <source>0.5 s per event</source>
+        <translation>每个事件 0.5 s</translation>
+    </message>
+    <message>
+        <source>1 s per event</source>
+        <translation>每个事件 1 s</translation>
+    </message>
+    <message>
+        <source>At a caption</source>
+        <translation>遇到字幕时</translation>
+    </message>
+    <message>
+        <source>Pause for 2 s</source>
+        <translation>暂停 2 秒</translation>
+    </message>
+    <message>
+        <source>No pause</source>
+        <translation>不暂停</translation>
+    </message>
+    <message>
+        <source>Length</source>
+        <translation>时长</translation>
+    </message>
+    <message>
+        <source>Frames per second</source>
+        <translation>每秒帧数</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>尺寸</translation>
+    </message>
+    <message>
+        <source>Column, 85 mm</source>
+        <translation>单栏，85 mm</translation>
+    </message>
+    <message>
+        <source>Page, 170 mm</source>
+        <translation>整页，170 mm</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation>舞台</translation>
+    </message>
+    <message>
+        <source>Stage and sentence</source>
+        <translation>舞台和说明</translation>
+    </message>
+    <message>
+        <source>Stage and logs</source>
+        <translation>舞台和日志</translation>
+    </message>
+    <message>
+        <source>Stage and timeline</source>
+        <translation>舞台和时间轴</translation>
+    </message>
+    <message>
+        <source>Stage, logs and timeline</source>
+        <translation>舞台、日志和时间轴</translation>
+    </message>
+    <message>
+        <source>Stage and space-time</source>
+        <translation>舞台和时空图</translation>
+    </message>
+    <message>
+        <source>Space-time diagram</source>
+        <translation>时空图</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>Stage, captions and logs</source>
+        <translation>舞台、字幕和日志</translation>
+    </message>
+    <message>
+        <source>Layout</source>
+        <translation>布局</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Ring</source>
+        <translation>环形</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>分行</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Theme</source>
+        <translation>主题</translation>
+    </message>
+    <message>
+        <source>Follow the reader&apos;s system</source>
+        <translation>跟随读者的系统</translation>
+    </message>
+    <message>
+        <source>For paper</source>
+        <translation>用于打印</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>浅色</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>深色</translation>
+    </message>
+    <message>
+        <source>Grey, for paper</source>
+        <translation>灰度，用于打印</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文字</translation>
+    </message>
+    <message>
+        <source>As letters</source>
+        <translation>保留为文字</translation>
+    </message>
+    <message>
+        <source>As outlines</source>
+        <translation>转为轮廓</translation>
+    </message>
+    <message>
+        <source>Include the speaker&apos;s notes</source>
+        <translation>包含演讲者备注</translation>
+    </message>
+    <message>
+        <source>Still pictures instead of clips</source>
+        <translation>用静态图片代替短片</translation>
+    </message>
+    <message>
+        <source>The reader can only watch</source>
+        <translation>读者只能观看</translation>
+    </message>
+    <message>
+        <source>Leave out other branches, and what comes after “To”</source>
+        <translation>省略其他分支以及“到”之后的内容</translation>
+    </message>
+    <message>
+        <source>no step is ticked, so there is nothing to show</source>
+        <translation>没有勾选任何步骤，因此没有可显示的内容</translation>
+    </message>
+    <message>
+        <source>this message does not arrive</source>
+        <translation>这条消息不会到达</translation>
+    </message>
+    <message>
+        <source>it may still be lost; the number is its term</source>
+        <translation>仍可能丢失；数字是它的任期</translation>
+    </message>
+    <message>
+        <source>an entry of term %1 stood here before</source>
+        <translation>此处原有一个任期 %1 的条目</translation>
+    </message>
+    <message>
+        <source>all up to index %1, in one block</source>
+        <translation>索引 %1 及之前的全部内容，合为一块</translation>
+    </message>
+    <message>
+        <source>choosing the steps to export</source>
+        <translation>选择要导出的步骤</translation>
     </message>
 </context>
 </TS>

@@ -11,6 +11,7 @@
 #include "raftcore/files/OptionText.h"
 #include "raftcore/loading/LogFiles.h"
 #include "raftcore/system/Files.h"
+#include "widgets/export/ExportOptions.h"
 #include "widgets/jobs/OwnRaft.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/FileNames.h"
@@ -287,8 +288,9 @@ private:
     Expected<Command> exported(const QStringList& files) {
         if (given_.exported.path.isEmpty())
             return refuse("-o", "this option is missing", "-o OUT");
-        for (const Option& option : options_) {
-            if (has(option.name) && !isUsed(option, given_.exported))
+        const ExportFormat* format = formatOf(given_.exported.path);
+        for (const ExportOption& option : exportOptionTable()) {
+            if (format && has(option.name) && !hasEffect(option, given_.exported.settings, *format))
                 return refuse(dashed(option.name), "this has no effect for " + quoted(given_.exported.path),
                               "the other options");
         }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/ExploreGoal.h"
 
-#include "app/cli/Duration.h"
 #include "raftcore/explore/logtable/WrittenLogs.h"
 #include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/history/Conditions.h"
 #include "raftcore/values/Letters.h"
+#include "widgets/text/Duration.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

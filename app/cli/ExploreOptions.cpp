@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/Duration.h"
 #include "app/cli/ExploreCommand.h"
 #include "app/cli/ExploreGoal.h"
 #include "app/cli/Option.h"
 #include "raftcore/explore/model/Limits.h"
+#include "widgets/text/Duration.h"
 
 #include <QRegularExpression>
 

@@ -45,8 +45,6 @@ struct Option {
     const char* placeholder;
     const char* meaning;
     Value value = {};
-    /// The kinds of exported file on which the option has an effect, with a bit for each ExportKind.
-    unsigned kinds = ~0U;
 };
 
 /// An integer from `least` to `greatest`.
@@ -131,7 +129,5 @@ Value languageInto(QString& into);
 struct ExportArguments;
 /// The options of `raftarium export`. They store their values in `to`, which must outlive them.
 std::vector<Option> exportOptions(ExportArguments& to);
-/// Whether an option has an effect on the kind of file that is written.
-bool isUsed(const Option& option, const ExportArguments& arguments);
 
 } // namespace raftarium

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/OptionTable.h"
 
-#include "app/cli/Duration.h"
 #include "raftcore/files/OptionText.h"
 #include "raftcore/files/ScenarioFileNames.h"
+#include "widgets/text/Duration.h"
 
 #include <array>
 

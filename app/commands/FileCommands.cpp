@@ -14,8 +14,8 @@
 #include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
 #include "widgets/export/BrowserProgram.h"
-#include "widgets/export/SiteFile.h"
 #include "widgets/export/dialog/ExportDialog.h"
+#include "widgets/export/site/SiteFile.h"
 #include "widgets/jobs/OwnRaft.h"
 #include "widgets/mapping/MappingDialog.h"
 #include "widgets/settings/NewRunDialog.h"
@@ -378,6 +378,7 @@ ExportDialog* FileCommands::openExport() {
                       [this] { return ExportSubject(document_.recordingWithEnds()); }});
     auto* dialog = new ExportDialog(session_, work_.view, std::move(offers), window_);
     dialog->chooseOffer(proposed);
+    connect(dialog, &ExportDialog::tickWanted, &document_, &Document::tickStep);
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         Settings().lastExport.set(dialog->chosen());
         exported_ = session_.timeline().version(raft::kMainBranch);
@@ -397,12 +398,14 @@ void FileCommands::sayExported(const QStringList& files) {
             tr("Exported %Ln files to %1.", nullptr, static_cast<int>(files.size())).arg(first.absolutePath()));
 }
 
-/// Notes are private, so each deck has to ask for them anew. A title belongs to its run.
+/// Notes are private, so each deck has to ask for them anew. A title, moments and a length belong to their run.
 static QVariantMap choicesToOffer(bool isSameRun) {
+    static const QStringList kOfOneRun = QStringLiteral("title from to preview length branch").split(u' ');
     QVariantMap last = Settings().lastExport();
-    last.remove(QStringLiteral("notes"));
-    if (!isSameRun)
-        last.remove(QStringLiteral("title"));
+    last.removeIf([isSameRun](const QVariantMap::iterator& each) {
+        const QString option = each.key().section(u'/', -1);
+        return option == u"notes" || (!isSameRun && kOfOneRun.contains(option));
+    });
     return last;
 }
 

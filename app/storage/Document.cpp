@@ -54,6 +54,7 @@ void Document::beginWith(raft::Timeline timeline, std::shared_ptr<raft::LiveRun>
     *metadata_ = {};
     metadata_->title = title.toStdString();
     metadata_->program = program;
+    story_ = {timeline.tree().bookmarks().empty()};
     shipped_.clear();
     differences_.clear();
     session_.replace(std::move(timeline), std::move(live));
@@ -153,6 +154,9 @@ QStringList Document::show(const raft::Scenario& scenario, raft::EventIndex even
     const QScopedValueRollback<bool> loading(loading_, true);
     isLesson_ = isExample_ = false;
     *metadata_ = scenario;
+    // A first caption adds to the story. A run that came with captions keeps its slides.
+    story_ = scenario.story;
+    story_.besideCaptions = story_.besideCaptions || timeline.tree().bookmarks().empty();
     shipped_.clear();
     differences_ = errorTexts(result.problems);
     hasAllActions_ = result.leftOut == 0;
@@ -178,7 +182,16 @@ raft::Scenario Document::recording() const {
     return whole;
 }
 
-raft::Scenario Document::recordingWithEnds() const { return raft::withEnds(recording(), session_.timeline()); }
+raft::Scenario Document::recordingWithEnds() const {
+    return raft::withStory(raft::withEnds(recording(), session_.timeline()), story_);
+}
+
+void Document::tickStep(const raft::Moment& moment, std::optional<bool> isShown) {
+    const auto restore = [this] { return [this, state = story_] { story_ = state; }; };
+    const auto undo = restore();
+    story_.setTick(session_.timeline(), moment, isShown);
+    session_.note({QT_TRANSLATE_NOOP("text", "choosing the steps to export"), undo, restore()});
+}
 
 raft::Expected<QByteArray> Document::text() const { return contentFor({}).map(&QByteArray::fromStdString); }
 

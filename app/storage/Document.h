@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/history/scenario/StoryChoice.h"
 #include "raftcore/loading/OpenFile.h"
 #include "widgets/documents/FileDocument.h"
 #include "widgets/playback/Session.h"
@@ -82,8 +83,10 @@ public:
     void openLesson(const raft::Scenario& scenario, raft::EventIndex events);
     /// The run up to its last actions, with all of its file's metadata.
     [[nodiscard]] raft::Scenario recording() const;
-    /// The same as far as it was played, which is what is saved and exported.
+    /// The same as far as it was played, and with the choice of its steps, which is what is saved and exported.
     [[nodiscard]] raft::Scenario recordingWithEnds() const;
+    /// Ticks or unticks the step at a moment for all exports, or leaves it to their proposal. It can be undone.
+    void tickStep(const raft::Moment& moment, std::optional<bool> isShown);
     /// The run as file content; an error if it exceeds the file size limit.
     [[nodiscard]] raft::Expected<QByteArray> text() const;
 
@@ -107,6 +110,7 @@ private:
     Session& session_;
     /// Everything in the file besides the run; never null.
     std::unique_ptr<raft::Scenario> metadata_;
+    raft::StoryChoice story_{true};
     QStringList differences_;
     /// The name of the open scenario, if it came with the program, and its texts as last translated; empty for other
     /// runs.

@@ -76,6 +76,8 @@ public:
             readBookmarks(*bookmarks);
         if (const auto ends = object_.find("ends"))
             readEnds(*ends);
+        if (const auto story = object_.find("story"))
+            readStory(*story);
         if (const auto view = object_.find("view"))
             readView(*view);
         if (const auto outcome = object_.find("outcome"))
@@ -267,6 +269,24 @@ private:
             if (const auto events = end.integer(0, kMaximumSeed); events && names_.contains(name))
                 scenario_.ends[name] = *events;
         }
+    }
+
+    void readStory(const JsonValue& value) {
+        JsonObject story(value);
+        if (const auto beside = story.find("besideCaptions"))
+            scenario_.story.besideCaptions = beside->boolean().value_or(false);
+        const auto steps = story.find("steps");
+        for (const JsonValue& item : steps ? steps->items(kMaximumBookmarks) : std::vector<JsonValue>()) {
+            JsonObject object(item);
+            StepTick& tick = scenario_.story.ticks.emplace_back();
+            FieldReader(object, {}).number("event", tick.events);
+            if (const auto shown = object.require("shown"))
+                tick.isShown = shown->boolean().value_or(false);
+            if (const auto state = object.find("state"))
+                tick.state = hashOf(*state);
+            object.finish();
+        }
+        story.finish();
     }
 
     void readOutcome(const JsonValue& value) {

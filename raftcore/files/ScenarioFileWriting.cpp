@@ -16,8 +16,8 @@ namespace {
 
 /// The lists and objects that have one item per line.
 const std::vector<std::string> kBroken{
-    "",           "/cluster",   "/cluster/servers", "/actions", "/branches", "/branches/*", "/branches/*/actions",
-    "/bookmarks", "/waypoints",
+    "",           "/cluster",   "/cluster/servers", "/actions",     "/branches", "/branches/*", "/branches/*/actions",
+    "/bookmarks", "/waypoints", "/story",           "/story/steps",
 };
 
 bool isNumber(const std::string& text) { return !text.empty() && std::all_of(text.begin(), text.end(), isDigit); }
@@ -129,6 +129,13 @@ Json fileJson(const Scenario& scenario) {
         json["bookmarks"] = bookmarksJson(scenario.bookmarks);
     for (const auto& [branch, end] : scenario.ends)
         json["ends"][branch] = end;
+    if (scenario.story.besideCaptions)
+        json["story"]["besideCaptions"] = true;
+    for (const StepTick& tick : scenario.story.ticks) {
+        Json& step = json["story"]["steps"].emplace_back(Json{{"event", tick.events}, {"shown", tick.isShown}});
+        if (tick.state)
+            step["state"] = hexadecimal(*tick.state);
+    }
     if (!scenario.view.empty())
         json["view"] = ownJson(scenario.view);
     for (const auto& [branch, hash] : scenario.outcome)

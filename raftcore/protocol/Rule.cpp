@@ -22,8 +22,8 @@ constexpr std::array<RuleText, kRules> kCatalogue{{
     {"append-entries.receiver.1", QT_TRANSLATE_NOOP("text", "AppendEntries, receiver's rule 1"), "§5.1",
      QT_TRANSLATE_NOOP("text", "A leader of an older term is refused.")},
     {"append-entries.receiver.2", QT_TRANSLATE_NOOP("text", "AppendEntries, receiver's rule 2"), "§5.3",
-     QT_TRANSLATE_NOOP("text",
-                       "Entries are refused unless the log holds an entry at prevLogIndex whose term is prevLogTerm.")},
+     QT_TRANSLATE_NOOP(
+         "text", "Entries are accepted only if the log holds an entry at prevLogIndex whose term is prevLogTerm.")},
     {"append-entries.receiver.3", QT_TRANSLATE_NOOP("text", "AppendEntries, receiver's rule 3"), "§5.3",
      QT_TRANSLATE_NOOP("text", "An entry that conflicts with a new one is deleted, with all that follow it.")},
     {"append-entries.receiver.4", QT_TRANSLATE_NOOP("text", "AppendEntries, receiver's rule 4"), "§5.3",

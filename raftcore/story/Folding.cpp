@@ -96,6 +96,23 @@ int importanceOf(Kind kind) {
     return 1;
 }
 
+/// The same for steps in their places: the first election only sets the scene, and the last outcome ends it.
+std::vector<int> importancesOf(const Steps& steps, const std::set<EventIndex>& kept) {
+    constexpr int kSetsScene = 2;
+    constexpr int kIsKept = 10;
+    constexpr int kEndsScene = 11;
+    std::vector<int> all;
+    std::optional<std::size_t> lastOutcome;
+    for (const StoryStep& step : steps) {
+        const bool setsScene = step.kind == Kind::leader && !lastOutcome;
+        lastOutcome = step.isOutcome() ? std::optional(all.size()) : lastOutcome;
+        all.push_back(kept.contains(step.event) ? kIsKept : setsScene ? kSetsScene : importanceOf(step.kind));
+    }
+    if (lastOutcome)
+        all[*lastOutcome] = kEndsScene;
+    return all;
+}
+
 // ---- Elections.
 
 /// That is so where there are few of them, and nothing else happens.
@@ -283,8 +300,17 @@ Steps withOneStepPerEvent(const Steps& steps) {
     });
 }
 
+bool namesCommand(const Text& text, const IndexedEntry& command) {
+    const auto hasIt = [name = commandNames({command})](const std::string& each) {
+        return each.find(name) != std::string::npos;
+    };
+    return std::any_of(text.arguments.begin(), text.arguments.end(), hasIt) ||
+           std::any_of(text.next.begin(), text.next.end(),
+                       [&](const Text& each) { return namesCommand(each, command); });
+}
+
 /// For each step, the earlier ones without which it cannot be understood: the latest action, the one before that about
-/// the same servers, and the arrival of each of its commands.
+/// the same servers, and the arrival of each of its commands. What a log has caught up on counts only if it is named.
 std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
     std::vector<std::set<std::size_t>> causes(steps.size());
     std::optional<std::size_t> lastAction;
@@ -294,7 +320,7 @@ std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
         const StoryStep& step = steps[i];
         for (const IndexedEntry& each : step.commands) {
             if (const std::size_t first = arrivals.try_emplace({each.index, each.entry.term}, i).first->second;
-                first != i && each.index > 0)
+                first != i && each.index > 0 && (step.kind != Kind::caughtUp || namesCommand(step.text, each)))
                 causes[i].insert(first);
         }
         // An action about no server in particular, such as healing, undoes the one before it.
@@ -335,7 +361,8 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
     steps.push_back({end.eventCount() - 1, end.now(), Kind::standing, std::move(standing)});
 }
 
-std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps) {
+std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps, const std::set<EventIndex>& kept) {
+    const std::vector<int> importances = importancesOf(steps, kept);
     const std::vector<std::set<std::size_t>> causes = causesOf(steps);
     std::vector<std::size_t> effects(steps.size());
     for (const std::set<std::size_t>& each : causes) {
@@ -344,7 +371,7 @@ std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps) 
     }
     // Of equally important steps, the later ones go first: they repeat what the first has shown.
     std::set<std::pair<int, std::size_t>> free;
-    const auto release = [&](std::size_t step) { free.emplace(importanceOf(steps[step].kind), steps.size() - step); };
+    const auto release = [&](std::size_t step) { free.emplace(importances[step], steps.size() - step); };
     for (std::size_t i = 0; i < steps.size(); ++i) {
         if (effects[i] == 0)
             release(i);
@@ -360,15 +387,15 @@ std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps) 
     return order;
 }
 
-void shorten(std::vector<StoryStep>& steps, std::size_t most) {
-    std::vector<std::size_t> order = orderOfLeavingOut(steps);
+void shorten(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {
+    std::vector<std::size_t> order = orderOfLeavingOut(steps, kept);
     order.erase(order.begin(), order.end() - static_cast<std::ptrdiff_t>(std::min(most, order.size())));
     std::sort(order.begin(), order.end());
-    Steps kept;
-    kept.reserve(order.size());
+    Steps left;
+    left.reserve(order.size());
     for (const std::size_t position : order)
-        kept.push_back(std::move(steps[position]));
-    steps = std::move(kept);
+        left.push_back(std::move(steps[position]));
+    steps = std::move(left);
 }
 
 } // namespace raft

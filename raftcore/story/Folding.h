@@ -4,6 +4,8 @@
 #include "raftcore/simulation/Cluster.h"
 #include "raftcore/story/StoryStep.h"
 
+#include <set>
+
 // Shortens a story whose end is known.
 
 namespace raft {
@@ -17,11 +19,12 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end);
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end);
 
 /// The positions of the steps in the order in which they are left out where there is no room: the least important
-/// first, but never the cause of a step that is still there.
-std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps);
+/// first, but never the cause of a step that is still there. The steps of the events in `kept` go late, and the outcome
+/// last.
+std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps, const std::set<EventIndex>& kept = {});
 
 /// Leaves out steps in that order, until at most this many are left.
-void shorten(std::vector<StoryStep>& steps, std::size_t most);
+void shorten(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept = {});
 
 /// How many steps an export shows at most by itself. Nobody wants to see each of a run's random faults.
 inline std::size_t mostProposedSteps(const Cluster& end) { return end.weather().isCalm() ? 100 : 16; }

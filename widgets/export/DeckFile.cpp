@@ -125,7 +125,8 @@ public:
         , clipPath_(path + QStringLiteral(".mp4"))
         , shown_(shown) {}
 
-    [[nodiscard]] raft::Expected<pptx::Page> page(std::size_t position, const ExportProgress& progress) const {
+    /// Call it for each position in turn.
+    [[nodiscard]] raft::Expected<pptx::Page> page(std::size_t position, const ExportProgress& progress) {
         if (!progress(0))
             return cancelled();
         const Slide& slide = show_.slides()[position];
@@ -142,6 +143,7 @@ public:
             if (auto added = addClip(position, pixels, picture, progress); !added)
                 return tl::unexpected(added.error());
         }
+        lastStill_ = picture.png;
         const scene::TextPlace title =
             scene::slideTitlePlace(slide.title, {layout.title.width, layout.title.height}, canvas.measure);
         return pptx::Page{false,
@@ -161,6 +163,8 @@ private:
             film.erase(film.begin());
         for (Shot& shot : film)
             shot.picture = [whole = shot.picture] { return stageAlone(whole()); };
+        const bool goesOn = show_.slides()[position - 1].run == show_.slides()[position].run;
+        picture.poster = goesOn ? lastStill_ : pngFile(toImage(film.front().picture().sheet, pixels));
         if (auto written = writeClip(film, {.size = pixels, .rate = rate}, format, clipPath_, shown_, progress);
             !written)
             return written;
@@ -176,6 +180,7 @@ private:
     const Slideshow& show_;
     QString clipPath_;
     QString shown_;
+    QByteArray lastStill_;
     bool hasClips_ = show_.settings().hasClips && canEncode();
 };
 
@@ -190,7 +195,7 @@ raft::Expected<void> writeDeck(const Slideshow& show, const QString& path, const
                         {QString::fromStdString(slides.front().title), languageTag(QLocale(spokenLanguage()).name()),
                          toQColor(theme.stage), toQColor(theme.window), toQColor(theme.ink), toQColor(theme.soft),
                          toQColor(theme.accent)});
-    const DeckMaker maker(show, path, shown);
+    DeckMaker maker(show, path, shown);
     for (std::size_t i = 0; i < slides.size(); ++i) {
         auto page = maker.page(i, progressOfPart(progress, i, slides.size()));
         if (!page)

@@ -7,6 +7,7 @@
 #include "raftcore/loading/DecodedText.h"
 #include "widgets/export/DataFile.h"
 #include "widgets/export/DeckFile.h"
+#include "widgets/export/ExportOptions.h"
 #include "widgets/export/ExportSteps.h"
 #include "widgets/export/LectureVideo.h"
 #include "widgets/export/PageFile.h"
@@ -124,11 +125,11 @@ raft::Expected<void> checkSize(const ExportSettings& settings, const ExportForma
                           {std::to_string(kSmallestWidth), std::to_string(kLargestSide)}});
 }
 
-/// Refuses the first of these options that is set.
-raft::Expected<void> refuseAny(std::initializer_list<std::pair<const char*, bool>> options, const char* reason) {
-    for (const auto& [option, isSet] : options) {
-        if (isSet)
-            return raft::failure(option, reason);
+/// Refuses the first option that is set although it has this limit.
+raft::Expected<void> refuseLimited(bool ExportLimit::*limit, const ExportSettings& settings, const char* reason) {
+    for (const ExportOption& option : exportOptionTable()) {
+        if (option.limit.*limit && option.limit.isSet && option.limit.isSet(settings))
+            return raft::failure(std::string("--") + option.name, reason);
     }
     return {};
 }
@@ -153,14 +154,12 @@ raft::Expected<void> checkSlides(const ExportSettings& settings, const QString& 
                               "allowed: pixels in 16:9, such as 1280x720; a series can have other proportions"));
     if (settings.hasLegend)
         return raft::failure("--legend", QT_TRANSLATE_NOOP("text", "only a picture has a legend"));
-    return refuseAny({{"--panels", isSeries && (settings.parts || settings.showsCharts)},
-                      {"--every", settings.each == ExportEach::event},
-                      {"--content", settings.videoContent || settings.handout == Handout::figure},
-                      {"--preview", settings.preview.has_value()},
-                      {"--length", settings.length.has_value()},
-                      {"--event-time", settings.eventTakes > 0},
-                      {"--pause", settings.captionPause.has_value()}},
-                     QT_TRANSLATE_NOOP("text", "this has no effect here: each step is shown as on the projector"));
+    const char* noEffect = QT_TRANSLATE_NOOP("text", "this has no effect here: each step is shown as on the projector");
+    if (isSeries && (settings.parts || settings.showsCharts))
+        return raft::failure("--panels", noEffect);
+    if (settings.videoContent || settings.handout == Handout::figure)
+        return raft::failure("--content", noEffect);
+    return refuseLimited(&ExportLimit::isNotForSlides, settings, noEffect);
 }
 
 raft::Expected<void> checkLessons(const ExportSubject& subject, const ExportSettings& settings, const QString& path) {
@@ -175,30 +174,23 @@ raft::Expected<void> checkLessons(const ExportSubject& subject, const ExportSett
                              QT_TRANSLATE_NOOP("text", "a lesson is exported as a page, as slides or as a video"),
                              {QT_TRANSLATE_NOOP("text", "allowed: %1"),
                               {".html, .pptx, .pdf, .mp4, .webm, .gif, .vtt, step-%d.png, step-%d.svg"}});
-    return refuseAny({{"--from", settings.from.has_value()},
-                      {"--to", settings.to.has_value()},
-                      {"--preview", settings.preview.has_value()},
-                      {"--length", settings.length.has_value()},
-                      {"--branch", !settings.branch.empty() && settings.branch != kAllBranches}},
-                     QT_TRANSLATE_NOOP("text", "this is for a single run; lessons and lectures are exported whole"));
+    return refuseLimited(
+        &ExportLimit::isNotForLessons, settings,
+        QT_TRANSLATE_NOOP("text", "this is for a single run; lessons and lectures are exported whole"));
 }
 
 /// Writes one picture for each wanted moment.
 raft::Expected<void> writeSeries(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                                  const QString& path, StagedFiles& staged, const ExportProgress& progress) {
-    if (settings.each == ExportEach::bookmark) {
-        if (auto marked = bookmarkSteps(source, progress); !marked)
-            return marked;
-    }
-    std::vector<raft::Moment> moments = source.bookmarked();
+    std::vector<raft::Moment> moments;
     if (settings.each == ExportEach::event) {
-        moments.clear();
         for (raft::EventIndex events = source.from(); events <= source.to(); ++events)
             moments.push_back(source.moment(events));
+    } else if (const auto steps = exportedSteps(source, progress)) {
+        std::ranges::transform(*steps, std::back_inserter(moments), &ExportedStep::moment);
+    } else {
+        return tl::unexpected(steps.error());
     }
-    if (moments.empty())
-        return raft::failure("--every", QT_TRANSLATE_NOOP("text", "the stretch has no bookmarks"),
-                             QT_TRANSLATE_NOOP("text", "allowed: a picture for each event"));
     if (moments.size() > kMostPictures)
         return raft::failure(
             "--every",

@@ -98,6 +98,7 @@ scene::SheetLook lookOf(const ExportSettings& settings, const QSize& pixels, con
 ExportSettings settingsForExample(ExportSettings lecture) {
     lecture.branch = kAllBranches;
     lecture.ownTitle.clear();
+    lecture.followsTicks = false;
     return lecture;
 }
 

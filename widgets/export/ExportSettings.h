@@ -57,7 +57,7 @@ struct ExportPlace {
     raft::Time time = 0;
 };
 
-/// Whether a series of pictures, or a storyboard, has a picture for each bookmark or for each event.
+/// Whether a series of pictures, or a storyboard, has a picture for each step or for each event.
 enum class ExportEach : std::uint8_t { bookmark, event };
 
 /// How a video presents a run: by captions, each shown long enough to read, or event by event.
@@ -91,7 +91,7 @@ struct ExportSettings {
     /// The moment that a video opens with, and that a page shows before it plays. None means the most representative
     /// one.
     std::optional<ExportPlace> preview{};
-    /// None means the story with every action, if no pace is chosen.
+    /// None means the story, as long as its actions need, if no pace is chosen.
     std::optional<VideoContent> videoContent{};
     /// Logical seconds per second of video.
     std::optional<double> speed{};
@@ -131,6 +131,8 @@ struct ExportSettings {
     bool hasNotes = false;
     /// Whether the slides of a deck play clips, if ffmpeg is there.
     bool hasClips = true;
+    /// False for an example of a lecture, whose steps are those of the lecture.
+    bool followsTicks = true;
 };
 
 /// The widths of a picture in a column and across a page, in millimetres, and the size of a slide in pixels.

@@ -26,6 +26,10 @@ tl::unexpected<raft::Error> cancelled() { return raft::failure("", kCancelled); 
 
 bool isCancelled(const raft::Error& error) { return error.problem.source == kCancelled; }
 
+tl::unexpected<raft::Error> noStepIsTicked() {
+    return raft::failure("", QT_TRANSLATE_NOOP("text", "no step is ticked, so there is nothing to show"));
+}
+
 ExportSource::ExportSource(const raft::Scenario& scenario, const ExportSettings& settings)
     : scenario_(scenario)
     , settings_(settings)
@@ -73,7 +77,7 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
     timeline_.go({branch_, 0, 0});
     const auto saved = scene::readMoment(scenario_.view, timeline_);
     if (settings_.reachesSavedMoment && !settings_.to && saved && saved->branch == branch_ &&
-        saved->events > timeline_.history().known() && timeline_.tree().captions().empty()) {
+        saved->events > timeline_.history().known() && (mixesStory() || timeline_.tree().captions().empty())) {
         // A moment that the run does not reach is no error: the view is only a hint.
         if (!find("--to", ExportPlace{saved->events, saved->time}, 0, progress) && !progress(0))
             return cancelled();
@@ -88,6 +92,7 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
                              QT_TRANSLATE_NOOP("text", "allowed: a later moment"));
     from_ = *from;
     to_ = *to;
+    removeUntickedCaptions();
     proposedTitle_ = scene::proposedTitle(settings_.title, timeline_, to_, pictureWords());
     if (settings_.preview) {
         const auto preview = find("--preview", settings_.preview, 0, progress);
@@ -105,6 +110,26 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
     pace_.setSpeed(settings_.speed.value_or(view.speed.value_or(scene::kOpeningSpeed)));
     speed_ = pace_.speed();
     return {};
+}
+
+std::optional<bool> ExportSource::tickAt(const raft::Moment& moment) const {
+    return settings_.followsTicks ? scenario_.story.tickAt(timeline_, moment) : std::nullopt;
+}
+
+/// No format has to think of them, and none can give them away.
+void ExportSource::removeUntickedCaptions() {
+    for (const raft::Moment& moment : bookmarked())
+        ownCaptions_.push_back({moment, captionAt(moment), true});
+    const std::vector<raft::Bookmark> all = timeline_.tree().bookmarks();
+    for (const raft::Bookmark& each : all) {
+        if (!tickAt({each.branch, each.events, 0}).value_or(true))
+            timeline_.editor().removeBookmark(each.branch, each.events);
+    }
+}
+
+const ExportedStep* ExportSource::stepAt(const raft::Moment& moment) const {
+    const auto found = std::ranges::find(steps_, moment, &ExportedStep::moment);
+    return found == steps_.end() ? nullptr : &*found;
 }
 
 /// The number of events that have happened at `place`. Computes further if that is beyond the known run.
@@ -155,6 +180,14 @@ raft::EventIndex ExportSource::preview() const {
     if (preview_)
         return *preview_;
     std::vector<raft::EventIndex> moments = captions();
+    for (const ExportedStep& step : steps_) {
+        if (step.moment.branch != branch_ || !step.isShown())
+            continue;
+        if (step.isTurn)
+            return step.moment.events;
+        if (!step.isCaption)
+            moments.push_back(step.moment.events);
+    }
     if (moments.empty())
         moments = notable();
     // A sample is enough.
@@ -172,7 +205,7 @@ raft::EventIndex ExportSource::preview() const {
             shared += caption.contains(word) ? word.size() : 0;
         return shared;
     });
-    return some.empty() ? from_ : scene::mostInformativeMoment(timeline_, some);
+    return some.empty() ? from_ : scene::mostInformativeMoment(timeline_, branch_, some);
 }
 
 std::string ExportSource::title() const {
@@ -225,7 +258,7 @@ scene::Sheet ExportSource::slide(const raft::Moment& moment, const scene::SheetL
     go(moment);
     scene::SheetWords words{title, {}, {}, {}};
     words.slide = std::move(text);
-    return maker_.sheet(look, words, stillState());
+    return maker_.sheet(look, words, stillState(moment));
 }
 
 scene::Sheet ExportSource::movingSlide(raft::BranchId branch, const scene::VideoFrame& frame,
@@ -256,11 +289,24 @@ void ExportSource::go(const raft::Moment& moment) {
 }
 
 /// A picture of one moment, with the whole run in its timeline.
-scene::SheetState ExportSource::stillState() const {
+scene::SheetState ExportSource::stillState(const raft::Moment& moment) const {
     scene::SheetState state{false, {}, stretch(0, timeline_.history().known())};
     state.isStill = true;
     state.speed = speed();
+    if (stepAt(moment))
+        state.arrows = arrowsAt(moment);
     return state;
+}
+
+/// A step of the story is about its event. What an author's caption is about can only be guessed.
+scene::Arrows ExportSource::arrowsAt(const raft::Moment& moment) const {
+    if (const ExportedStep* step = stepAt(moment); step && step->isOfStory)
+        return scene::Arrows::ofLastEvent;
+    const QString text = QString::fromStdString(captionAt(moment));
+    const QString heartbeat = QString::fromStdString(pictureWords().say("heartbeat"));
+    const bool showsAll = text.toStdString() == title() || text.contains(heartbeat, Qt::CaseInsensitive) ||
+                          text.contains(u"heartbeat", Qt::CaseInsensitive);
+    return showsAll ? scene::Arrows::allUnderWay : scene::Arrows::withoutHeartbeats;
 }
 
 scene::Sheet ExportSource::sheet(const raft::Moment& moment, const scene::SheetLook& look, const std::string& step) {
@@ -268,7 +314,7 @@ scene::Sheet ExportSource::sheet(const raft::Moment& moment, const scene::SheetL
     scene::SheetWords words{title(), {}, {}, {}};
     if (!step.empty())
         words.text = {step};
-    return maker_.sheet(look, words, stillState());
+    return maker_.sheet(look, words, stillState(moment));
 }
 
 std::vector<raft::Moment> ExportSource::bookmarked() const {
@@ -285,17 +331,21 @@ std::vector<raft::Moment> ExportSource::bookmarked() const {
 
 std::string ExportSource::captionAt(const raft::Moment& moment) const {
     const raft::Bookmark* bookmark = timeline_.tree().bookmarkAt(moment);
-    return bookmark && bookmark->events == moment.events ? bookmark->caption : title();
+    if (bookmark && bookmark->events == moment.events)
+        return bookmark->caption;
+    const ExportedStep* step = stepAt(moment);
+    return step ? step->text : title();
 }
 
-scene::Sheet ExportSource::picture(const raft::Moment& moment, const scene::SheetLook& look, bool isSeries,
-                                   const std::set<scene::MessageWay>& hidden) {
+scene::Sheet ExportSource::picture(const raft::Moment& moment, const scene::SheetLook& look, bool isSeries) {
     go(moment);
     scene::SheetWords words{isSeries ? captionAt(moment) : title(), {}, {}, {}};
     if (isSeries && settings_.each == ExportEach::bookmark)
         words.text = {words.title};
-    scene::SheetState state = stillState();
-    state.hidden = &hidden;
+    scene::SheetState state = stillState(moment);
+    // The pictures of every event are the frames of a film.
+    if (settings_.each == ExportEach::bookmark)
+        state.arrows = arrowsAt(moment);
     const auto timeOf = [this](raft::EventIndex at) {
         const auto exact = exact_.find(at);
         return exact == exact_.end() ? timeline_.history().timeAfter(at) : exact->second;

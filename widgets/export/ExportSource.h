@@ -20,6 +20,26 @@ ExportProgress progressOfPart(const ExportProgress& whole, std::size_t position,
 
 tl::unexpected<raft::Error> cancelled();
 bool isCancelled(const raft::Error& error);
+tl::unexpected<raft::Error> noStepIsTicked();
+
+/// A line in the list of an export's steps: a caption, or a step of the story.
+struct ExportedStep {
+    raft::Moment moment;
+    std::string text;
+    bool isCaption = false;
+    /// Whether it is shown unless the author says otherwise, and what the author has said.
+    bool isProposed = true;
+    std::optional<bool> tick{};
+    /// Whether the story has a step at this moment, even if a caption has reworded it.
+    bool isOfStory = false;
+    /// Whether it is the turning point.
+    bool isTurn = false;
+    /// Where there is no time for all steps, the one with the lowest number goes first; 0 for those that always stay.
+    std::size_t rank = 0;
+
+    [[nodiscard]] bool isShown() const { return tick.value_or(isProposed); }
+};
+using ExportedSteps = std::vector<ExportedStep>;
 
 /// Computes a run again for its export, independently of the window, and makes its sheets. Use it on one thread only.
 class ExportSource {
@@ -47,6 +67,13 @@ public:
     [[nodiscard]] bool showsAllBranches() const { return showsAll_; }
     /// The moments at which a caption begins, in the shown branch or in all branches.
     [[nodiscard]] std::vector<raft::Moment> bookmarked() const;
+    /// Those captions as steps, together with the ones that the author has unticked, which the timeline no longer has.
+    [[nodiscard]] const ExportedSteps& ownCaptions() const { return ownCaptions_; }
+    /// Whether the story is proposed beside the captions.
+    [[nodiscard]] bool mixesStory() const { return settings_.followsTicks && scenario_.story.besideCaptions; }
+    [[nodiscard]] std::optional<bool> tickAt(const raft::Moment& moment) const;
+    /// From now on, pictures of these moments have the steps' texts, and show what they are about.
+    void setSteps(ExportedSteps steps) { steps_ = std::move(steps); }
     /// The moment after this many events of the branch that is shown.
     [[nodiscard]] raft::Moment moment(raft::EventIndex events) const { return {branch_, events, 0}; }
     /// Goes to a moment, or to the later time that was asked for.
@@ -77,9 +104,8 @@ public:
     scene::Sheet sheet(const raft::Moment& moment, const scene::SheetLook& look, const std::string& step = {});
     /// The same for a standalone picture. In a series, its own caption is its title and text; otherwise a space-time
     /// diagram shows the whole span.
-    [[nodiscard]] scene::Sheet picture(const raft::Moment& moment, const scene::SheetLook& look, bool isSeries,
-                                       const std::set<scene::MessageWay>& hidden = {});
-    /// The caption that begins at a moment; the run's title if there is none.
+    [[nodiscard]] scene::Sheet picture(const raft::Moment& moment, const scene::SheetLook& look, bool isSeries);
+    /// The caption that begins at a moment, or the text of its step; the run's title if there is neither.
     [[nodiscard]] std::string captionAt(const raft::Moment& moment) const;
     /// The sheet of the present moment, while the run plays.
     [[nodiscard]] scene::Sheet playingSheet(const scene::SheetLook& look, double speed);
@@ -94,7 +120,10 @@ private:
     ExportSource(const raft::Scenario& scenario, const ExportSettings& settings);
     raft::Expected<void> open(const ExportProgress& progress);
     [[nodiscard]] scene::Stretch stretch(raft::EventIndex from, raft::EventIndex to) const;
-    [[nodiscard]] scene::SheetState stillState() const;
+    [[nodiscard]] scene::SheetState stillState(const raft::Moment& moment) const;
+    [[nodiscard]] const ExportedStep* stepAt(const raft::Moment& moment) const;
+    [[nodiscard]] scene::Arrows arrowsAt(const raft::Moment& moment) const;
+    void removeUntickedCaptions();
     raft::Expected<raft::EventIndex> find(const char* option, const std::optional<ExportPlace>& place,
                                           raft::EventIndex otherwise, const ExportProgress& progress);
 
@@ -116,6 +145,8 @@ private:
     raft::BranchId branch_ = raft::kMainBranch;
     std::string proposedTitle_;
     bool showsAll_ = false;
+    ExportedSteps ownCaptions_;
+    ExportedSteps steps_;
     /// What the pictures of a series need, once the first has been made.
     std::optional<scene::StageRoom> seriesRoom_;
 };

@@ -3,52 +3,137 @@
 
 #include "raftcore/story/Folding.h"
 #include "raftcore/story/StoryBook.h"
+#include "widgets/scene/frame/Highlights.h"
 #include "widgets/text/Catalogue.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace raftarium {
 
-raft::Expected<std::vector<ExportedStep>> exportedSteps(ExportSource& source, const ExportProgress& progress,
-                                                        std::size_t most) {
-    std::vector<ExportedStep> all;
-    std::set<raft::BranchId> captioned;
-    for (const raft::Moment& moment : source.bookmarked()) {
-        all.push_back({moment, source.captionAt(moment), true});
-        captioned.insert(moment.branch);
+namespace {
+
+using Story = std::vector<raft::StoryStep>;
+
+/// With its title, a scene of five actions takes ten slides.
+constexpr double kUsualActions = 5;
+constexpr double kUsualSteps = 9;
+constexpr std::size_t kFewestPanels = 3;
+constexpr std::size_t kMostPanels = 6;
+/// Nobody reads a longer list.
+constexpr std::size_t kMostListed = 100;
+
+/// The event counts between which a branch is exported.
+std::pair<raft::EventIndex, raft::EventIndex> exportedPartOf(ExportSource& source, raft::BranchId branch) {
+    if (branch == source.moment(0).branch)
+        return {source.from(), source.to()};
+    return {source.timeline().tree().branchInfo(branch).fork, source.timeline().history(branch).known()};
+}
+
+/// The event of the outcome that shows most of what is going on: two leaders, a split vote, logs that differ.
+raft::EventIndex turningPointOf(const Story& story, const raft::Timeline& timeline, raft::BranchId branch) {
+    std::vector<raft::EventIndex> moments;
+    for (const raft::StoryStep& step : story) {
+        if (step.isOutcome())
+            moments.push_back(step.event + 1);
     }
+    const auto isViolation = [](const raft::StoryStep& step) { return step.kind == raft::StoryKind::violation; };
+    if (const auto broken = std::ranges::find_if(story, isViolation); broken != story.end())
+        return broken->event;
+    return moments.empty() ? raft::kNoEvent : scene::mostInformativeMoment(timeline, branch, moments) - 1;
+}
+
+/// A figure has the captions, and as many steps as there is room for beside them.
+void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, const ExportedSteps& captions) {
+    // A last panel that says how things stand would only repeat the picture of the outcome.
+    if (story.size() > kFewestPanels && story.back().kind == raft::StoryKind::standing &&
+        !kept.contains(story.back().event) && story[story.size() - 2].isOutcome())
+        story.pop_back();
+    std::size_t room = kMostPanels;
+    for (const ExportedStep& caption : captions) {
+        const bool isStep = std::ranges::count(story, caption.moment.events - 1, &raft::StoryStep::event) > 0;
+        room -= !isStep && room > 0 ? 1 : 0;
+    }
+    raft::shorten(story, room, kept);
+}
+
+/// Adds the steps of a branch's story to its captions. A caption replaces the text of the step at its moment.
+void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor use, ExportedSteps& steps) {
+    const bool proposes = steps.empty() || source.mixesStory();
+    const raft::EventIndex turn = turningPointOf(story, source.timeline(), branch);
+    std::set<raft::EventIndex> kept{turn};
+    raft::shorten(story, kMostListed, kept);
+    Story proposed = story;
+    raft::shorten(proposed, static_cast<std::size_t>(std::lround(kUsualSteps * sizeOfScene(source, branch))), kept);
+    for (const ExportedStep& caption : steps)
+        kept.insert(caption.moment.events - 1);
+    if (use == StepsFor::figure)
+        shortenForFigure(proposed, kept, steps);
+    std::map<raft::EventIndex, std::size_t> ranks;
+    for (const std::size_t position : raft::orderOfLeavingOut(proposed, kept))
+        ranks.emplace(proposed[position].event, ranks.size() + 1);
+    for (const raft::StoryStep& step : story) {
+        const raft::Moment moment{branch, step.event + 1, 0};
+        auto listed = std::ranges::find(steps, moment, &ExportedStep::moment);
+        if (listed == steps.end()) {
+            listed = steps.insert(listed, {moment, pictureWords().say(step.text)});
+            listed->isProposed = proposes && ranks.contains(step.event);
+            listed->rank = listed->isProposed ? ranks[step.event] : 0;
+        }
+        listed->isOfStory = proposes || !listed->isCaption;
+        listed->isTurn = proposes && step.event == turn;
+    }
+    std::ranges::stable_sort(steps, {}, [](const ExportedStep& each) { return each.moment.events; });
+}
+
+} // namespace
+
+double sizeOfScene(ExportSource& source, raft::BranchId branch) {
+    const auto [from, to] = exportedPartOf(source, branch);
+    const raft::BranchHistory& history = source.timeline().history(branch);
+    double actions = 0;
+    for (const raft::PlacedAction& placed : history.actions())
+        actions += placed.event >= from && placed.event < to ? 1 : 0;
+    // Each further action gets a step, and one for what it leads to.
+    const double steps = kUsualSteps + 2 * std::max(0.0, actions - kUsualActions);
+    return std::min(steps, static_cast<double>(raft::mostProposedSteps(history.stateAfter(to)))) / kUsualSteps;
+}
+
+raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProgress& progress, StepsFor use) {
     const raft::Timeline& timeline = source.timeline();
     const raft::BranchId shown = source.moment(0).branch;
+    ExportedSteps all;
     for (const raft::BranchInfo& branch : timeline.tree().branches()) {
-        if (captioned.contains(branch.id) || (branch.id != shown && !source.showsAllBranches()))
+        if (branch.id != shown && !source.showsAllBranches())
             continue;
-        const raft::EventIndex from = branch.id == shown ? source.from() : branch.fork;
-        const raft::EventIndex to = branch.id == shown ? source.to() : timeline.history(branch.id).known();
+        ExportedSteps steps = source.ownCaptions();
+        std::erase_if(steps, [&branch](const ExportedStep& each) { return each.moment.branch != branch.id; });
+        const auto [from, to] = exportedPartOf(source, branch.id);
         const raft::Cluster end = timeline.history(branch.id).stateAfter(to);
-        std::vector<raft::StoryStep> steps =
+        Story story =
             raft::folded(raft::storyOf(timeline, branch.id, from, to, [&progress] { return progress(0); }), end);
         if (!progress(0))
             return cancelled();
-        raft::endOnStanding(steps, end);
-        raft::shorten(steps, std::min(most, raft::mostProposedSteps(end)));
-        for (const raft::StoryStep& step : steps)
-            all.push_back({{branch.id, step.event + 1, 0}, pictureWords().say(step.text)});
+        raft::endOnStanding(story, end);
+        addStory(source, branch.id, std::move(story), use, steps);
         if (steps.empty() && branch.id == shown)
-            all.push_back({source.moment(to), source.title()});
+            steps.push_back({source.moment(to), source.title()});
+        all.insert(all.end(), steps.begin(), steps.end());
     }
-    if (!std::ranges::all_of(all, &ExportedStep::isCaption))
-        std::ranges::stable_sort(all, {}, [](const ExportedStep& each) { return each.moment.branch; });
+    for (ExportedStep& step : all)
+        step.tick = source.tickAt(step.moment);
+    source.setSteps(all);
     return all;
 }
 
-raft::Expected<void> bookmarkSteps(ExportSource& source, const ExportProgress& progress) {
-    if (!source.bookmarked().empty())
-        return {};
-    return exportedSteps(source, progress).map([&source](const std::vector<ExportedStep>& steps) {
-        for (const ExportedStep& each : steps)
-            source.timeline().editor().setBookmark({each.moment.branch, each.moment.events, each.text});
-        source.maker().changeBookmarks();
-    });
+raft::Expected<ExportedSteps> exportedSteps(ExportSource& source, const ExportProgress& progress, StepsFor use) {
+    auto steps = listedSteps(source, progress, use);
+    if (!steps)
+        return steps;
+    std::erase_if(*steps, [](const ExportedStep& each) { return !each.isShown(); });
+    if (steps->empty())
+        return noStepIsTicked();
+    return steps;
 }
 
 } // namespace raftarium

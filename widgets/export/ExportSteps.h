@@ -3,21 +3,22 @@
 
 #include "widgets/export/ExportSource.h"
 
-/// Which moments of a run get a picture of their own.
+/// Which moments of a run get a picture of their own. Every export of a run takes its steps from here.
 namespace raftarium {
 
-struct ExportedStep {
-    raft::Moment moment;
-    std::string text;
-    /// False for a step of the story.
-    bool isCaption = false;
-};
+/// What the steps are for. A figure has room for fewer.
+enum class StepsFor : std::uint8_t { slides, figure };
 
-/// The bookmarks; of a branch without any, at most `most` steps of its folded story.
-raft::Expected<std::vector<ExportedStep>> exportedSteps(ExportSource& source, const ExportProgress& progress,
-                                                        std::size_t most = ~std::size_t{0});
+/// The author's captions and the steps of the folded story, by branch and moment, whether they are shown or not. From
+/// now on, the source draws these moments as steps.
+raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProgress& progress,
+                                          StepsFor use = StepsFor::slides);
 
-/// Gives a run without bookmarks one for each of those steps.
-raft::Expected<void> bookmarkSteps(ExportSource& source, const ExportProgress& progress);
+/// Those of them that are shown.
+raft::Expected<ExportedSteps> exportedSteps(ExportSource& source, const ExportProgress& progress,
+                                            StepsFor use = StepsFor::slides);
+
+/// How long the exported scene may be, as a multiple of a scene of five actions. It is at least 1.
+double sizeOfScene(ExportSource& source, raft::BranchId branch);
 
 } // namespace raftarium

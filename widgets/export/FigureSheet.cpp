@@ -10,10 +10,10 @@
 
 namespace raftarium {
 
-static void addMarksOf(const scene::Sheet& sheet, const raft::Cluster& cluster, scene::LegendMarks& marks) {
+static void addMarksOf(const scene::Sheet& sheet, const scene::Frame& frame, scene::LegendMarks& marks) {
     for (const scene::PlacedPicture& each : sheet.parts) {
         if (each.part == scene::Part::stage || each.part == scene::Part::logs)
-            marks.merge(scene::marksIn(each.picture, cluster));
+            marks.merge(scene::marksIn(each.picture, frame));
     }
 }
 
@@ -32,32 +32,10 @@ scene::Sheet figureOf(ExportSource& source, const ExportSettings& settings, cons
     scene::Sheet sheet = source.picture(moment, layout.look, layout.isSeries);
     scene::LegendMarks marks;
     if (settings.hasLegend)
-        addMarksOf(sheet, source.timeline().present(), marks);
+        addMarksOf(sheet, source.maker().frame(), marks);
     if (layout.content)
         sheet = scene::cropped(std::move(sheet), *layout.content);
     return withLegend(std::move(sheet), marks, layout.look.theme);
-}
-
-/// The program's own captions speak of no reply but a vote, and other ticks would be taken for votes. The first
-/// panel has none, since its election was not shown. The heartbeats of a stopped server would make it look alive.
-static std::set<scene::MessageWay> distractionsAt(ExportSource& source, const raft::Moment& moment, bool isFirst) {
-    if (!source.bookmarked().empty())
-        return {};
-    source.go(moment);
-    const raft::Cluster& cluster = source.timeline().present();
-    std::set<scene::MessageWay> hidden;
-    for (const raft::InFlight& each : cluster.inFlight()) {
-        const raft::Host* receiver = cluster.findHost(each.message->to);
-        const bool isToldVote = !isFirst && each.message->kind() == raft::MessageKind::requestVoteReply;
-        const raft::Host* sender = cluster.findHost(each.message->from);
-        if (!receiver || !sender)
-            continue;
-        const bool isStrayHeartbeat = each.message->isHeartbeat() && (receiver->stopped || sender->stopped);
-        if (isStrayHeartbeat ||
-            (each.message->isReply() && !isToldVote && receiver->server.state().role != raft::Role::candidate))
-            hidden.emplace(each.cause, receiver->id());
-    }
-    return hidden;
 }
 
 /// Gives the look the size of one panel, and returns the number of columns. On paper, panels shrink until all fit on a
@@ -66,7 +44,7 @@ static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings
                                     std::size_t servers, raft::Index longestLog) {
     constexpr raft::Index kShortLog = 4;
     // That leaves room for a legend and a caption in LaTeX's standard classes.
-    constexpr double kPageMillimetres = 170;
+    constexpr double kPageMillimetres = 180;
     // In pixels of the sheet.
     constexpr double kUsualPanel = 400;
     constexpr double kPanelForShortLogs = 255;
@@ -75,7 +53,8 @@ static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings
     constexpr double kSmallestRing = 300;
     constexpr double kLowestRing = 330;
     constexpr double kAboveRows = 70;
-    constexpr double kPanelRow = 44;
+    // High enough for a command below its term.
+    constexpr double kPanelRow = 54;
     constexpr double kPanelCaption = 55;
     const double width = look.size.width;
     const double usual = look.options.hasRows() && longestLog <= kShortLog ? kPanelForShortLogs : kUsualPanel;
@@ -101,9 +80,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     constexpr std::size_t kLetters = 26;
     constexpr double kPanelGap = 10;
     constexpr double kCaptionSize = 14;
-    // A page has room for two lines of panels and a legend.
-    const std::size_t most = !settings.paper ? kLetters : layout.look.options.hasRows() ? 8 : 6;
-    const auto moments = exportedSteps(source, progress, most);
+    const auto moments = exportedSteps(source, progress, StepsFor::figure);
     if (!moments)
         return tl::unexpected(moments.error());
     if (moments->size() > kLetters)
@@ -119,20 +96,26 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
             longest = std::max(longest, host.server.state().persistent.log.lastIndex());
     }
     scene::SheetLook look = layout.look;
+    // A small ring has no room for logs beside its messages.
+    if (!settings.layout && !settings.parts && longest > 0 && !look.options.hasRoles())
+        look.options.layout = scene::Layout::rows;
     const std::size_t columns = divideIntoPanels(look, settings, moments->size(), servers, longest);
+    // Without a gap, the shade of a partition would run on into the next panel.
+    look.size.width -= kPanelGap * static_cast<double>(columns - 1) / static_cast<double>(columns);
 
     const bool isLettered = std::ranges::all_of(
         *moments, [](const ExportedStep& each) { return each.text.starts_with('(') || each.text.starts_with("（"); });
     scene::Sketch sketch(look.theme, pictureMeasure());
     scene::LegendMarks marks;
+    std::vector<scene::HitShape> places;
     scene::Point corner;
     double bottom = 0;
     for (std::size_t i = 0; i < moments->size(); ++i) {
         const ExportedStep& each = (*moments)[i];
-        corner = i % columns == 0 ? scene::Point{0, bottom} : corner + scene::Point{look.size.width, 0};
-        const scene::Sheet panel = source.picture(each.moment, look, true, distractionsAt(source, each.moment, i == 0));
+        corner = i % columns == 0 ? scene::Point{0, bottom} : corner + scene::Point{look.size.width + kPanelGap, 0};
+        const scene::Sheet panel = source.picture(each.moment, look, true);
         if (settings.hasLegend)
-            addMarksOf(panel, source.timeline().present(), marks);
+            addMarksOf(panel, source.maker().frame(), marks);
         for (const scene::PlacedPicture& part : panel.parts)
             sketch.picture(part.picture, corner + scene::Point{part.place.x, part.place.y});
         const std::string text = (isLettered ? "" : std::string{'(', static_cast<char>('a' + i), ')', ' '}) + each.text;
@@ -141,9 +124,11 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         const double y = sketch.lines({corner.x + kPanelGap, corner.y + look.size.height}, lines, font, look.theme.ink,
                                       1.3 * font.size, font.size);
         bottom = std::max(bottom, y + 2 * kPanelGap);
+        places.push_back(
+            {scene::Rect{corner.x, corner.y, look.size.width, y + kPanelGap - corner.y}, 0, scene::captionId(i)});
     }
     const scene::Size size{layout.look.size.width, bottom};
-    const scene::Picture all{size, look.theme.stage, {std::move(sketch).layer(scene::LayerKind::bodies, true)}, {}};
+    const scene::Picture all{size, look.theme.stage, {std::move(sketch).layer(scene::LayerKind::bodies, true)}, places};
     return withLegend({size, look.theme.stage, {{scene::Part::stage, {0, 0, size.width, size.height}, all}}}, marks,
                       look.theme);
 }

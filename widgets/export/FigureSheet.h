@@ -10,7 +10,7 @@ namespace raftarium {
 scene::Sheet figureOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
                       const raft::Moment& moment);
 
-/// The same for all key moments, as panels (a), (b) and so on. It is as wide as `layout`.
+/// The same for the steps, as panels (a), (b) and so on. It is as wide as `layout`, and has a hit shape for each panel.
 raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
                                       const ExportProgress& progress);
 

@@ -12,6 +12,7 @@
 #include "widgets/export/ExportSteps.h"
 #include "widgets/export/PageWords.h"
 #include "widgets/export/PictureFile.h"
+#include "widgets/export/VideoPlanning.h"
 #include "widgets/page/Requests.h"
 #include "widgets/page/RunView.h"
 #include "widgets/paint/TextSlidePainter.h"
@@ -105,7 +106,7 @@ QByteArray storyboard(ExportSource& source) {
     for (std::string_view rest = source.scenario().description; !rest.empty();)
         html += "<p>" + htmlText(std::string(raft::takeUntil(rest, '\n'))) + "</p>\n";
     const auto always = [](double /*share*/) { return true; };
-    const auto moments = exportedSteps(source, always, kMostBoards).value_or(std::vector<ExportedStep>());
+    const auto moments = exportedSteps(source, always).value_or(ExportedSteps());
     scene::SheetLook look = source.look({960, 540}, {});
     look.parts = {scene::Part::stage};
     const std::size_t step = std::max<std::size_t>(1, (moments.size() + kMostBoards - 1) / kMostBoards);
@@ -132,14 +133,25 @@ QByteArray pageResource(const char* name) {
 
 QByteArray htmlText(const std::string& text) { return QByteArray::fromStdString(scene::escaped(text)); }
 
-scene::PageSettings pageSettings(const ExportSource& source, const ExportSettings& settings) {
+raft::Expected<scene::PageSettings> pageSettings(ExportSource& source, const ExportSettings& settings,
+                                                 const ExportProgress& progress) {
     scene::PageSettings page;
+    const auto steps = stepsOfPage(source, settings, progress);
+    if (!steps)
+        return tl::unexpected(steps.error());
+    for (const ExportedStep& step : *steps) {
+        // An author who sets a speed wants the run as it was.
+        if (step.isShown() && !settings.speed)
+            page.steps.emplace(step.moment.events, step.text);
+    }
     page.branch = settings.wholeRun ? settings.branch : std::string();
     page.from = source.from();
     page.to = source.to();
     page.preview = source.preview();
     page.speed = source.speed();
-    page.layout = source.layout();
+    // Otherwise the page has that of the run, unless its frame is too small for it.
+    if (settings.layout || settings.parts)
+        page.layout = source.layout();
     page.watchOnly = settings.watchOnly;
     if (settings.parts) {
         page.parts = *settings.parts;
@@ -159,6 +171,7 @@ raft::Expected<std::string> runText(ExportSource& source, bool whole) {
     run.author = original.author;
     run.license = original.license;
     run.view = original.view;
+    run = raft::withStory(std::move(run), original.story);
     if (whole)
         return raft::writeRecording(run);
     // Leave out what comes after the end.
@@ -295,12 +308,15 @@ raft::Expected<QByteArray> pageFile(ExportSource& source, const ExportSettings& 
     const auto run = runText(source, settings.wholeRun);
     if (!run)
         return tl::unexpected(run.error());
+    const auto page = pageSettings(source, settings, progress);
+    if (!page)
+        return tl::unexpected(page.error());
     if (!progress(0.2))
         return cancelled();
-    return assembled(*program,
-                     {source.title(), source.scenario().description, storyboard(source), asData(*run),
-                      scene::settingsJson(pageSettings(source, settings))},
-                     settings.theme);
+    return assembled(
+        *program,
+        {source.title(), source.scenario().description, storyboard(source), asData(*run), scene::settingsJson(*page)},
+        settings.theme);
 }
 
 /// The lesson with its runs inside, so that it needs no other file.

@@ -20,7 +20,9 @@ inline constexpr scene::Size kPageFrame{914, 620};
 raft::Expected<QByteArray> pageFile(ExportSource& source, const ExportSettings& settings,
                                     const ExportProgress& progress);
 
-scene::PageSettings pageSettings(const ExportSource& source, const ExportSettings& settings);
+/// The page plays the steps that a video of the run would tell.
+raft::Expected<scene::PageSettings> pageSettings(ExportSource& source, const ExportSettings& settings,
+                                                 const ExportProgress& progress);
 
 /// Like `pageFile`, for a lesson: the page leads its reader through all steps. Browsers without scripting show the
 /// lesson as text and pictures.

@@ -143,12 +143,14 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
         return raft::failure(
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kMostSlides)}});
-    if (!isSeries || moments->empty())
+    if (!isSeries)
         addTitle(source.title(), {{raft::literalText(scenario.description), raft::literalText(scenario.author)}}, {},
                  {});
     scene::SlideSurvey survey = source.survey();
     survey.addBookmarks();
-    for (const auto& [moment, text, isCaption] : *moments) {
+    for (const ExportedStep& step : *moments) {
+        const raft::Moment& moment = step.moment;
+        const std::string& text = step.text;
         const scene::SlideText caption = scene::captionText(text == source.title() ? "" : text);
         const raft::Bookmark* bookmark = source.timeline().tree().bookmarkAt(moment);
         addStage({.title = source.title(),

@@ -48,7 +48,7 @@ public:
     Slideshow(const Slideshow&) = delete;
     Slideshow& operator=(const Slideshow&) = delete;
 
-    /// A title, and a slide for each step; the steps of a run are its key moments. As a series of files, a run has no
+    /// A title, and a slide for each step; those of a run are the ticked ones. As a series of files, a run has no
     /// title.
     raft::Expected<void> add(const ExportSubject& subject, bool isSeries, const ExportProgress& progress);
     /// A slide for each screen. `folder` is that of its lecture.

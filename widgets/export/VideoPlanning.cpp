@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/VideoPlanning.h"
 
+#include "widgets/export/ExportSteps.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/text/Catalogue.h"
 
@@ -70,21 +71,80 @@ void addOpening(ExportSource& source, int rate, scene::VideoScript& video) {
     video.frames.insert(video.frames.begin(), framesIn(scene::readingTime(source.title()), rate), frame);
 }
 
-raft::Expected<scene::VideoScript> scriptOfStory(ExportSource& source, const ExportSettings& settings, int rate,
-                                                 const std::function<bool()>& goesOn) {
+/// The plan of the video that the program proposes: it has not heard of the author's ticks.
+scene::ScriptPlan proposedPlan(ExportSource& source, const ExportSettings& settings, const ExportedSteps& steps) {
+    const raft::BranchId branch = source.moment(0).branch;
     scene::ScriptPlan plan;
+    const auto isHere = [branch](const ExportedStep& each) { return each.moment.branch == branch; };
+    const bool hasOnlyCaptions = !source.mixesStory() && std::ranges::any_of(source.ownCaptions(), isHere);
+    plan.adds = hasOnlyCaptions ? scene::ScriptAdds::whatCaptionsOmit : scene::ScriptAdds::opening;
+    for (const ExportedStep& step : steps) {
+        if (!hasOnlyCaptions && isHere(step) && step.isProposed && !step.text.empty())
+            plan.steps.push_back({step.moment.events, {step.text}, step.rank});
+    }
     plan.from = source.from();
     plan.to = source.to();
     plan.beginsThere = settings.from.has_value();
     plan.preview = source.preview();
     plan.opensThere = settings.preview.has_value();
     plan.title = source.title();
-    plan.rate = rate;
     plan.speed = settings.speed;
-    plan.namesAll = !settings.videoContent;
+    plan.namesAll = hasOnlyCaptions && !settings.videoContent;
     if (settings.length)
         plan.shortest = plan.longest = *settings.length;
-    scene::VideoScript made = scene::scriptOf(source.timeline(), plan, pictureWords(), goesOn);
+    else if (!hasOnlyCaptions && !settings.videoContent)
+        plan.longest *= sizeOfScene(source, branch);
+    return plan;
+}
+
+/// Proposes in the list just what a video tells.
+void proposeTold(ExportSource& source, const std::vector<scene::ScriptStep>& told, ExportedSteps& steps) {
+    const raft::BranchId branch = source.moment(0).branch;
+    for (ExportedStep& step : steps)
+        step.isProposed = step.isProposed && (step.moment.branch != branch || step.isCaption);
+    for (const scene::ScriptStep& each : told) {
+        const raft::Moment moment = source.moment(each.events);
+        auto listed = std::ranges::find_if(steps, [&moment](const ExportedStep& step) {
+            return step.moment.branch != moment.branch || step.moment.events >= moment.events;
+        });
+        if (listed == steps.end() || listed->moment != moment)
+            listed = steps.insert(listed, {.moment = moment, .text = {}, .tick = source.tickAt(moment)});
+        listed->isProposed = true;
+        if (!listed->isCaption)
+            listed->text = each.text.main;
+    }
+}
+
+/// The author's ticks add and remove just their own steps, so the program's proposal is made first.
+raft::Expected<scene::VideoScript> tickedScript(ExportSource& source, const ExportSettings& settings, int rate,
+                                                const ExportProgress& progress) {
+    auto steps = listedSteps(source, progress);
+    if (!steps)
+        return tl::unexpected(steps.error());
+    const auto goesOn = [&] { return progress(0); };
+    scene::ScriptPlan plan = proposedPlan(source, settings, *steps);
+    plan.rate = rate;
+    scene::VideoScript proposed = scene::scriptOf(source.timeline(), plan, pictureWords(), goesOn);
+    proposeTold(source, proposed.steps, *steps);
+    if (std::ranges::all_of(*steps, [](const ExportedStep& each) { return each.isShown() == each.isProposed; }))
+        return proposed;
+    plan.adds = scene::ScriptAdds::nothing;
+    plan.steps.clear();
+    for (const ExportedStep& step : *steps) {
+        if (step.moment == source.moment(step.moment.events) && step.isShown() && !step.text.empty())
+            plan.steps.push_back({step.moment.events, {step.text}});
+    }
+    if (plan.steps.empty())
+        return noStepIsTicked();
+    return scene::scriptOf(source.timeline(), plan, pictureWords(), goesOn);
+}
+
+raft::Expected<scene::VideoScript> scriptOfStory(ExportSource& source, const ExportSettings& settings, int rate,
+                                                 const ExportProgress& progress) {
+    auto ticked = tickedScript(source, settings, rate, progress);
+    if (!ticked)
+        return ticked;
+    scene::VideoScript made = std::move(*ticked);
     if (!settings.length || made.frames.empty())
         return made;
     const std::size_t wanted = framesIn(*settings.length, rate);
@@ -140,7 +200,7 @@ raft::Expected<scene::VideoScript> videoOf(ExportSource& source, const ExportSet
     const auto goesOn = [&] { return progress(0); };
     scene::VideoScript video;
     if (isStory(settings)) {
-        auto planned = scriptOfStory(source, settings, rate, goesOn);
+        auto planned = scriptOfStory(source, settings, rate, progress);
         if (!planned)
             return planned;
         video = std::move(*planned);
@@ -167,6 +227,32 @@ raft::Expected<scene::VideoScript> videoOf(ExportSource& source, const ExportSet
         QT_TRANSLATE_NOOP(
             "text",
             "allowed: a higher speed, less time for each event, fewer frames per second, or a shorter stretch"));
+}
+
+static raft::Expected<ExportedSteps> stepsAsTold(ExportSource& source, const ExportSettings& settings, bool hasAllTime,
+                                                 const ExportProgress& progress) {
+    auto steps = listedSteps(source, progress);
+    if (!steps)
+        return steps;
+    scene::ScriptPlan plan = proposedPlan(source, settings, *steps);
+    plan.rate = 1;
+    for (scene::ScriptStep& step : plan.steps)
+        step.rank = hasAllTime ? 0 : step.rank;
+    const auto goesOn = [&] { return progress(0); };
+    proposeTold(source, scene::scriptOf(source.timeline(), plan, pictureWords(), goesOn).steps, *steps);
+    if (!goesOn())
+        return cancelled();
+    return steps;
+}
+
+raft::Expected<ExportedSteps> stepsOfVideo(ExportSource& source, const ExportSettings& settings,
+                                           const ExportProgress& progress) {
+    return stepsAsTold(source, settings, false, progress);
+}
+
+raft::Expected<ExportedSteps> stepsOfPage(ExportSource& source, const ExportSettings& settings,
+                                          const ExportProgress& progress) {
+    return stepsAsTold(source, settings, true, progress);
 }
 
 std::size_t lengthOf(const Film& film) {

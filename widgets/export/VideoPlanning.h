@@ -12,6 +12,14 @@ namespace raftarium {
 raft::Expected<scene::VideoScript> videoOf(ExportSource& source, const ExportSettings& settings,
                                            const ExportFormat& format, const ExportProgress& progress);
 
+/// The list of steps for a video of the story. Those are proposed that the video has time for, with the texts that it
+/// adds.
+raft::Expected<ExportedSteps> stepsOfVideo(ExportSource& source, const ExportSettings& settings,
+                                           const ExportProgress& progress);
+/// The same for a page, whose reader can take all the time that the steps need.
+raft::Expected<ExportedSteps> stepsOfPage(ExportSource& source, const ExportSettings& settings,
+                                          const ExportProgress& progress);
+
 /// The frames of a video that show one run. Its source must outlive it.
 struct Clip {
     ExportSource* source = nullptr;

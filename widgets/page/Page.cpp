@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/page/Page.h"
 
+#include "raftcore/history/scenario/Recording.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
@@ -23,11 +24,17 @@ static constexpr std::size_t kAtOnce = 5'000;
 /// How long a message to the reader stays visible during playback at least, in seconds.
 static constexpr double kNewsLast = 5;
 
+/// Limits how much a page computes at once, so that the browser stays responsive.
+static Playback::HasTime someEvents() {
+    return [left = kAtOnce / Playback::kChunk]() mutable { return left-- > 0; };
+}
+
 Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeasure& measure, const Words& words)
     : Controller(scenario.cluster)
     , settings_(std::move(settings))
     , words_(words)
-    , maker_(timeline_, playback_.pace(), measure, words_) {
+    , maker_(timeline_, playback_.pace(), measure, words_)
+    , exported_(scenario.story) {
     raft::run(scenario, timeline_, raft::WhenRefuted::keepRunning);
     narrated_ = branchNamed(timeline_, settings_.branch).value_or(raft::kMainBranch);
     // A recording ends with its last action; its author may have seen more.
@@ -56,6 +63,10 @@ Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeas
     isPreview_ = settings_.preview.has_value() && *settings_.preview <= timeline_.history(narrated_).known();
 }
 
+raft::Scenario Page::recording() const {
+    return raft::withStory(raft::withEnds(raft::recordingOf(timeline_), timeline_), exported_);
+}
+
 void Page::setLook(SheetLook look) {
     look.parts = look_.parts;
     look.options.places = look_.options.places;
@@ -66,6 +77,14 @@ void Page::setLook(SheetLook look) {
         return;
     look_ = std::move(look);
     sheet_.reset();
+    constexpr std::size_t kMostRows = 6;
+    if (isLayoutChosen_ || look_.options.layout != Layout::ring || !isInNarrowFrame() ||
+        timeline_.present().hosts().size() > kMostRows)
+        return;
+    // Rows name each server's role where a ring has no room for it.
+    const PlacedPicture* stage = sheet().find(Part::stage);
+    if (stage && maker_.layout(stage->picture.size).sizes.detail != Detail::full)
+        setLayout(Layout::rows);
 }
 
 void Page::setParts(Parts parts, bool logsFirst) {
@@ -79,6 +98,7 @@ void Page::setParts(Parts parts, bool logsFirst) {
 
 void Page::setLayout(Layout layout) {
     look_.options.layout = layout;
+    isLayoutChosen_ = true;
     logsMoved_ = {};
     sheet_.reset();
 }
@@ -102,11 +122,13 @@ SheetWords pageWords(const std::string& title, bool watchOnly, const Words& word
             beginning};
 }
 
-Sheet openingSheet(raft::Timeline& timeline, SheetMaker& maker, const raft::Moment& shown, const SheetLook& look,
-                   SheetWords said, const std::optional<Stretch>& span, const Words& words, double speed) {
+Sheet openingSheet(raft::Timeline& timeline, SheetMaker& maker, raft::BranchId branch, const PageSettings& settings,
+                   const SheetLook& look, SheetWords said, const std::optional<Stretch>& span, const Words& words,
+                   double speed) {
     const raft::Moment begin = timeline.moment();
-    timeline.go(shown);
-    const std::string caption = maker.narration(false).caption;
+    timeline.go({branch, *settings.preview, 0});
+    const auto step = settings.steps.find(*settings.preview);
+    const std::string caption = step == settings.steps.end() ? maker.narration(false).caption : step->second;
     const std::string invitation = words.say(QT_TRANSLATE_NOOP("text", "Press Play to see how it came to this."));
     said.text = caption.empty() ? SheetText{invitation} : SheetText{caption, invitation};
     SheetState state{false, {}, span};
@@ -117,16 +139,32 @@ Sheet openingSheet(raft::Timeline& timeline, SheetMaker& maker, const raft::Mome
     return sheet;
 }
 
+/// As in a blog: the lists would stand beside the ring, and take the room for its roles and terms.
+bool Page::isInNarrowFrame() const {
+    constexpr double kRoomForLists = 760;
+    const bool isOfOneRun = !settings_.isOwn && !settings_.offersAll && !settings_.hidesFuture;
+    return isOfOneRun && look_.parts.contains(Part::stage) && look_.parts.contains(Part::logs) && !isNarrow(look_) &&
+           look_.size.width < kRoomForLists * look_.options.textScale;
+}
+
+SheetLook Page::fittedLook() const {
+    SheetLook look = look_;
+    if (isInNarrowFrame()) {
+        look.parts.erase(Part::logs);
+        look.parts.erase(Part::captions);
+    }
+    return look;
+}
+
 const Sheet& Page::sheet() {
     if (!sheet_ && isPreview_) {
-        sheet_ =
-            openingSheet(timeline_, maker_, {narrated_, *settings_.preview, 0}, look_, said_, span(), words_, speed());
+        sheet_ = openingSheet(timeline_, maker_, narrated_, settings_, fittedLook(), said_, span(), words_, speed());
     } else if (!sheet_) {
         said_.news = news_;
         SheetState state{isPlaying_, selected_, span(), settings_.hidesFuture};
         state.speed = speed();
         state.logsMoved = logsMoved_;
-        sheet_ = maker_.sheet(look_, said_, state);
+        sheet_ = maker_.sheet(fittedLook(), said_, state);
         logsMoved_ = maker_.logsMoved();
     }
     return *sheet_;
@@ -153,6 +191,13 @@ void Page::touch() {
     isPreview_ = false;
     sheet_.reset();
     said_.story.reset();
+    said_.text.reset();
+    if (const auto next = settings_.steps.upper_bound(timeline_.moment().events); tellsSteps() && news_.empty()) {
+        // A text goes when the next turn of events has made it untrue.
+        const auto turn = timeline_.history().previous(timeline_.moment().events, {kCaptionEnds});
+        const bool holds = next != settings_.steps.begin() && (!turn || *turn < std::prev(next)->first);
+        said_.text = {holds ? std::prev(next)->second : std::string()};
+    }
     // While a lesson hides the future, "it cannot win" would give it away.
     if (!settings_.hidesFuture && (isPlaying_ || playback_.hasPlayedHere()))
         said_.story = narrationOf(timeline_, timeline_.branch(), playback_.line(), maker_.book(), words_);
@@ -193,6 +238,7 @@ void Page::play() {
 }
 
 void Page::setSpeed(double speed) {
+    endTelling();
     playback_.pace().setSpeed(speed);
     sheet_.reset();
 }
@@ -208,7 +254,40 @@ void Page::toggle() {
 
 void Page::pause() {
     isPlaying_ = false;
+    endTelling();
     touch();
+}
+
+/// A reader who acts or chooses a speed gets the run as it goes.
+bool Page::tellsSteps() const {
+    return isPlaying_ && !settings_.steps.empty() && timeline_.branch() == narrated_ && !goesOn_ &&
+           speed() == settings_.speed && isOnWayToStep_ == playback_.hasGoal();
+}
+
+/// Rests on each step until it is read, and hurries through the author's pauses to the next.
+void Page::tellSteps(double seconds) {
+    constexpr double kSecondsToStep = 3.5;
+    const raft::EventIndex now = timeline_.moment().events;
+    const auto step = settings_.steps.find(now);
+    readFor_ += std::min(seconds, Pace::kLongestTick);
+    if (!isOnWayToStep_ && step != settings_.steps.end() && readFor_ < readingTime(step->second))
+        return;
+    if (now >= end_)
+        return rest(true);
+    if (!isOnWayToStep_) {
+        const auto next = settings_.steps.upper_bound(now);
+        playback_.playTo(next == settings_.steps.end() ? end_ : std::min(end_, next->first), kSecondsToStep, 1);
+    }
+    playback_.advance(seconds, someEvents());
+    isOnWayToStep_ = playback_.hasGoal();
+    readFor_ = 0;
+    touch();
+}
+
+void Page::endTelling() {
+    readFor_ = 0;
+    if (std::exchange(isOnWayToStep_, false))
+        playback_.endGoal();
 }
 
 /// Whether there will be no leader unless the reader triggers an election timeout.
@@ -218,16 +297,16 @@ static bool waitsForTimeout(const raft::Cluster& cluster) {
            std::any_of(hosts.begin(), hosts.end(), [](const raft::Host& host) { return !host.stopped; });
 }
 
-/// Limits how much a page computes at once, so that the browser stays responsive.
-static Playback::HasTime someEvents() {
-    return [left = kAtOnce / Playback::kChunk]() mutable { return left-- > 0; };
-}
-
 bool Page::tick(double seconds) {
     if (!isPlaying_)
         return false;
     if (newsAge_ += seconds; newsAge_ > std::max(kNewsLast, readingTime(news_)))
         news_.clear();
+    if (tellsSteps()) {
+        tellSteps(seconds);
+        return true;
+    }
+    endTelling();
     const bool hadGoal = playback_.hasGoal();
     const Halt halt = playback_.advance(seconds, someEvents()).halt;
     touch();
@@ -298,6 +377,7 @@ void Page::goTo(raft::EventIndex events) {
 
 void Page::playTo(raft::EventIndex events, double longest, double slower) {
     play();
+    endTelling();
     playback_.playTo(events, longest, slower);
 }
 
@@ -402,6 +482,8 @@ bool Page::redo() {
 std::string Page::sentence() {
     if (look_.options.lesson.isAsking)
         return narrationOfQuestion(words_).sentence;
+    if (said_.text)
+        return said_.text->main;
     const std::string told = said_.story                      ? said_.story->sentence
                              : timeline_.moment().events == 0 ? said_.beginning
                                                               : maker_.narration(false).sentence;

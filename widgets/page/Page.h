@@ -7,6 +7,7 @@
 #include "widgets/scene/sheet/SheetMaker.h"
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -35,6 +36,9 @@ struct PageSettings {
     std::optional<raft::EventIndex> preview{};
     /// None for that of the run's file.
     std::optional<Layout> layout{};
+    /// The texts that Play tells, by their event counts in the narrated branch. Without any, it plays the run as it
+    /// was.
+    std::map<raft::EventIndex, std::string> steps{};
 
     friend bool operator==(const PageSettings&, const PageSettings&) = default;
 };
@@ -42,9 +46,10 @@ struct PageSettings {
 /// The texts around a page's pictures.
 SheetWords pageWords(const std::string& title, bool watchOnly, const Words& words);
 
-/// The sheet that a page opens with: its run's preview moment. The current moment does not change.
-Sheet openingSheet(raft::Timeline& timeline, SheetMaker& maker, const raft::Moment& shown, const SheetLook& look,
-                   SheetWords said, const std::optional<Stretch>& span, const Words& words, double speed);
+/// The sheet that a page opens with: the preview moment of this branch. The current moment does not change.
+Sheet openingSheet(raft::Timeline& timeline, SheetMaker& maker, raft::BranchId branch, const PageSettings& settings,
+                   const SheetLook& look, SheetWords said, const std::optional<Stretch>& span, const Words& words,
+                   double speed);
 
 /// A rule of Raft: its name with the paper's section, and what it says.
 struct RuleNote {
@@ -67,6 +72,8 @@ public:
     Page(const raft::Scenario& scenario, PageSettings settings, const TextMeasure& measure, const Words& words);
 
     [[nodiscard]] const PageSettings& settings() const { return settings_; }
+    /// The run with all its branches, as it is saved.
+    [[nodiscard]] raft::Scenario recording() const;
     [[nodiscard]] bool isPlaying() const { return isPlaying_; }
     /// How many events lead up to just after the one that the sentence is about.
     [[nodiscard]] raft::EventIndex eventsTold() const {
@@ -175,11 +182,17 @@ private:
     [[nodiscard]] raft::EventIndex limit() const;
     [[nodiscard]] std::optional<Stretch> span() const;
     void rest(bool isAtEnd);
+    [[nodiscard]] bool tellsSteps() const;
+    void tellSteps(double seconds);
+    void endTelling();
+    [[nodiscard]] bool isInNarrowFrame() const;
+    [[nodiscard]] SheetLook fittedLook() const;
 
     PageSettings settings_;
     const Words& words_;
     SheetMaker maker_;
     raft::StoryBook story_{timeline_};
+    raft::StoryChoice exported_;
     SheetLook look_;
     SheetWords said_;
     /// The narrated branch, and the event count at its end.
@@ -193,9 +206,14 @@ private:
     bool onlyWishes_ = false;
     bool isPlayWished_ = false;
     bool hasArrived_ = false;
+    /// Whether playback is on its way to a step of the settings, and how long it has rested on one, in seconds.
+    bool isOnWayToStep_ = false;
+    double readFor_ = 0;
     /// Whether the preview is still shown.
     bool isPreview_ = false;
     bool logsFirst_ = false;
+    /// Whether the author or the reader has asked for the layout.
+    bool isLayoutChosen_ = settings_.layout.has_value();
     std::optional<Id> selected_;
     std::string news_;
     /// How long that message has been visible during playback, in seconds.

@@ -54,6 +54,10 @@ PageSettings settingsOf(const Json& json) {
     settings.watchOnly = flag(json, "watchOnly");
     settings.isOwn = flag(json, "own");
     settings.offersAll = flag(json, "all");
+    for (const Json& step : list(json, "steps")) {
+        if (const auto events = event(step, "event"))
+            settings.steps.emplace(*events, text(step, "text"));
+    }
     const auto parts = json.find("parts");
     if (parts == json.end() || !parts->is_array())
         return settings;
@@ -83,6 +87,8 @@ std::string settingsJson(const PageSettings& settings) {
         json["layout"] = kLayoutNames[static_cast<std::size_t>(*settings.layout)];
     if (settings.preview)
         json["preview"] = *settings.preview;
+    for (const auto& [events, words] : settings.steps)
+        json["steps"].push_back({{"event", events}, {"text", words}});
     for (const Part part : settings.parts)
         json["parts"].push_back(partNames()[static_cast<std::size_t>(part)]);
     return json.dump();

@@ -196,7 +196,7 @@ struct SiteAnswering {
     }
     /// The run with all its branches, as a file.
     void whole() const {
-        const auto text = raft::writeRecording(raft::withEnds(raft::recordingOf(page().timeline()), page().timeline()));
+        const auto text = raft::writeRecording(page().recording());
         answer[text ? "run" : "error"] = text ? *text : text.error().message();
     }
 };

@@ -492,6 +492,18 @@ void Session::setBookmark(const QString& caption, const QString& notes) {
     changeStructure();
 }
 
+void Session::setCaptionAt(const raft::Moment& moment, const QString& caption) {
+    const raft::Bookmark* last = timeline_.tree().bookmarkAt(moment);
+    raft::Bookmark bookmark =
+        last && last->events == moment.events ? *last : raft::Bookmark{moment.branch, moment.events, {}};
+    bookmark.caption = caption.toStdString();
+    if (bookmark.caption.empty() && bookmark.notes.empty())
+        timeline_.editor().removeBookmark(bookmark.branch, bookmark.events);
+    else
+        timeline_.editor().setBookmark(std::move(bookmark));
+    changeStructure();
+}
+
 void Session::changeCaptions(const std::function<void(std::string& caption)>& change) {
     const raft::UndoBlocker blocker(timeline_);
     const std::vector<raft::Bookmark> before = timeline_.tree().bookmarks();

@@ -115,6 +115,8 @@ public:
     /// Sets a bookmark at the present moment, or changes the caption and the presenter's notes of the one already
     /// there.
     void setBookmark(const QString& caption, const QString& notes = {});
+    /// Gives any known moment a caption. An empty one removes the bookmark there, unless that has notes.
+    void setCaptionAt(const raft::Moment& moment, const QString& caption);
     /// Changes all captions automatically rather than as a user edit, for example to translate them.
     void changeCaptions(const std::function<void(std::string& caption)>& change);
     /// Removes the bookmark at the present moment; false if there is none.

@@ -114,6 +114,14 @@ Scenario withEnds(Scenario recording, const Timeline& timeline) {
     return recording;
 }
 
+Scenario withStory(Scenario recording, StoryChoice story) {
+    story.besideCaptions = story.besideCaptions && !recording.bookmarks.empty();
+    recording.story = std::move(story);
+    if (recording.story != StoryChoice())
+        recording.minorVersion = std::max(recording.minorVersion, kEndsSince);
+    return recording;
+}
+
 /// What chatty live servers print would soon fill a file, so only the latest is kept. No hash covers it.
 static void dropOldPrints(Scenario& recording) {
     constexpr std::size_t kMostPrinted = 4'000'000;

@@ -23,4 +23,7 @@ Scenario presentBranchOf(const Timeline& timeline);
 /// How many events running a recording computes: each branch up to its last action, bookmark, fork or end.
 EventIndex eventsOf(const Scenario& recording);
 
+/// The recording with this choice of steps, as far as the choice makes a difference for it.
+Scenario withStory(Scenario recording, StoryChoice story);
+
 } // namespace raft

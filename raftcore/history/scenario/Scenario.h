@@ -3,6 +3,7 @@
 
 #include "raftcore/history/Condition.h"
 #include "raftcore/history/Moment.h"
+#include "raftcore/history/scenario/StoryChoice.h"
 
 #include <map>
 #include <optional>
@@ -116,7 +117,7 @@ inline constexpr std::uint32_t kHashesSince = 1;
 inline constexpr std::uint32_t kJudgedSince = 3;
 /// The minor version from which live runs have snapshots, surroundings and their own fields of messages.
 inline constexpr std::uint32_t kLiveSnapshotsSince = 4;
-/// The minor version from which a file can say where its branches end.
+/// The minor version from which a file can say where its branches end, and which steps its exports show.
 inline constexpr std::uint32_t kEndsSince = 5;
 /// The latest minor version of the format. Only files of a later version may have unknown fields.
 inline constexpr std::uint32_t kPresentMinor = 5;
@@ -166,6 +167,8 @@ struct Scenario {
     ProgramSource program = {};
     /// How many events each branch has, by its name, if it goes on after its last step and bookmark.
     std::map<std::string, EventIndex> ends = {};
+    /// Which steps its exports show.
+    StoryChoice story = {};
     bool operator==(const Scenario&) const = default;
 
     /// True for a recording that the program has saved.

@@ -76,6 +76,26 @@ TEST_F(Decks, EachStepPlaysByItselfAndRestsOnItsStill) {
     EXPECT_GT(difference(first, still), 5);
 }
 
+TEST_F(Decks, AClipsPosterIsItsFirstFrameAndTheStillLiesOnTop) {
+    expectWritten("a.pptx", "--size 320x180 --fps 2");
+    outputOf("unzip", {"-qj", path("a.pptx"), "ppt/media/*", "-d", path("media")});
+
+    const QImage poster(path("media/poster2.png"));
+    EXPECT_LT(difference(endsOf(path("media/media2.mp4"), poster.size()).first, poster), 4);
+    EXPECT_TRUE(member("slides/_rels/slide3.xml.rels").contains(R"(image" Target="../media/image2.png")"));
+    const QByteArray slide = member("slides/slide3.xml");
+    EXPECT_LT(slide.indexOf(R"(r:embed="poster")"), slide.indexOf(R"(r:embed="picture")"));
+    EXPECT_TRUE(slide.contains(R"(<p:spTgt spid="5"/>)")) << "it appears when the clip ends";
+}
+
+TEST_F(Decks, HaveThePartsAndThePackingThatOtherProgramsExpect) {
+    expectWritten("a.pptx", "--stills --size 320x180");
+
+    EXPECT_EQ(members("(viewProps|tableStyles).xml").size(), 2);
+    const QByteArray listing = outputOf("unzip", {"-v", path("a.pptx")});
+    EXPECT_TRUE(listing.contains("Defl") && !listing.contains("Stored")) << listing.constData();
+}
+
 TEST_F(Decks, UsersTextStaysTextAndNotesComeOnlyOnRequest) {
     const QString odd = "</a:t> & {{timing}} %1 _x0041_ 日志";
     use(R"({"format": "raftarium", "version": "1.3", "cluster": {"servers": 3}, "title": "<b>\u0001\"", "actions": [

@@ -1,75 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/CommandLine.h"
-#include "app/storage/Settings.h"
 #include "tests/Needs.h"
+#include "tests/app/commands/ExportingFixture.h"
 #include "tests/support/window/WebFolder.h"
-#include "tests/support/window/WindowFixture.h"
 #include "widgets/export/Export.h"
-#include "widgets/export/dialog/ExportDialog.h"
 #include "widgets/export/dialog/ExportJob.h"
-#include "widgets/export/dialog/ExportPreview.h"
-#include "widgets/export/dialog/ExportPurposes.h"
 #include "widgets/paint/SheetPainter.h"
 
 // File → Export: the file matches the user's choices in the dialog.
 
 namespace raftarium {
-
-class ExportingTest : public WindowTest {
-protected:
-    void SetUp() override {
-        WindowTest::SetUp();
-        // Pictures look like the window, which remembers what an earlier test chose.
-        chooseFromBar(QStringLiteral("View"), {QStringLiteral("Theme"), QStringLiteral("Light")});
-    }
-    /// Opens the dialog with its shortcut, and enters the file's path.
-    QPointer<QDialog> openDialog(const char* file) {
-        activate();
-        key(Qt::Key_E, Qt::ControlModifier);
-        const QPointer<QDialog> dialog = find<QDialog>("exportDialog");
-        EXPECT_TRUE(dialog);
-        EXPECT_TRUE(QTest::qWaitForWindowExposed(dialog, tests::kPatience));
-        fill(dialog->findChild<QLineEdit*>(QStringLiteral("path")), path(file));
-        return dialog;
-    }
-    /// With the arrow keys.
-    static void choosePurpose(QDialog& dialog, ExportPurpose purpose) {
-        auto* purposes = dialog.findChild<ExportPurposes*>();
-        purposes->setFocus();
-        QTest::keyClick(purposes, Qt::Key_Home);
-        for (int i = 0; i < static_cast<int>(purpose); ++i)
-            QTest::keyClick(purposes, Qt::Key_Down);
-    }
-    static void choosePng(QDialog& dialog) {
-        choosePurpose(dialog, ExportPurpose::paper);
-        QTest::keyClick(dialog.findChild<QComboBox*>("format"), Qt::Key_Home);
-        QTest::keyClick(dialog.findChild<QComboBox*>("each"), Qt::Key_Home);
-        dialog.findChild<QCheckBox*>("withLegend")->setChecked(false);
-    }
-    static void pressExport(const QDialog& dialog) {
-        QTest::mouseClick(dialog.findChild<QPushButton*>(QStringLiteral("export")), Qt::LeftButton);
-    }
-    static QString fileOf(const QDialog& dialog) {
-        return dialog.findChild<QLineEdit*>(QStringLiteral("path"))->text();
-    }
-    [[nodiscard]] QString path(const char* name) const { return folder_.filePath(QLatin1String(name)); }
-    [[nodiscard]] QByteArray content(const char* name) const {
-        QFile file(path(name));
-        EXPECT_TRUE(file.open(QIODevice::ReadOnly)) << name;
-        return file.readAll();
-    }
-    [[nodiscard]] QStringList left() const {
-        return QDir(folder_.path()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
-    }
-
-    void TearDown() override {
-        Settings().recentFiles.set({});
-        Settings().lastExport.set({});
-        WindowTest::TearDown();
-    }
-
-    QTemporaryDir folder_;
-};
 
 TEST_F(ExportingTest, WithoutAFolderForDocumentsTheHomeIsProposed) {
     const QByteArray home = qgetenv("HOME");
@@ -177,7 +117,7 @@ TEST_F(ExportingTest, ALectureHasTheSameDialogAndItsNotesAreAskedForAnew) {
     QTest::keyClick(subject, Qt::Key_Down);
     EXPECT_LT(slides(), all) << "only one example";
     QTest::keyClick(subject, Qt::Key_Up);
-    for (const char* name : {"clips", "notes"})
+    for (const char* name : {"stills", "notes"})
         QTest::keyClick(dialog->findChild<QCheckBox*>(name), Qt::Key_Space);
     pressExport(*dialog);
     ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
@@ -209,13 +149,14 @@ TEST_F(ExportingTest, WithoutCaptionsAStretchIsChosenByItsEvents) {
     EXPECT_EQ(settings.to.value().events, session().events());
 }
 
-TEST_F(ExportingTest, SlidesThatVersion1RemembersAreStillAPdf) {
-    Settings().lastExport.set({{"kind", 3}, {"boards", 2}});
-    key(Qt::Key_E, Qt::ControlModifier);
+TEST_F(ExportingTest, ChoicesOfAnEarlierVersionOverwriteNoFile) {
+    window().files().open(QString(tests::resourcesFolder()) + "/scenarios/figure-8.raft");
+    Settings().lastExport.set({{"kind", 4}, {"source", window().document().path()}, {"file", path("a.csv")}});
+    activate();
+    key(Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
 
-    const auto* dialog = find<ExportDialog>("exportDialog");
-    EXPECT_TRUE(dialog->path().endsWith(".pdf"));
-    EXPECT_EQ(dialog->settings().handout, Handout::slides);
+    EXPECT_TRUE(find<QDialog>("exportDialog")->findChild<QPushButton*>("export")->isVisible());
+    EXPECT_EQ(left(), QStringList());
 }
 
 TEST_F(ExportingTest, TheDialogAndTheCommandLineWriteTheSameFiles) {
@@ -235,7 +176,8 @@ TEST_F(ExportingTest, TheDialogAndTheCommandLineWriteTheSameFiles) {
         const QPointer<QDialog> dialog = openDialog("page.html");
         choosePng(*dialog);
         choosePurpose(*dialog, kind);
-        dialog->findChild<QCheckBox*>("clips")->setChecked(false);
+        if (kind == ExportPurpose::slides)
+            dialog->findChild<QCheckBox*>("stills")->setChecked(true);
         fill(dialog->findChild<QLineEdit*>(QStringLiteral("path")), path(name));
         pressExport(*dialog);
         ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; })) << name;
@@ -257,7 +199,7 @@ TEST_F(ExportingTest, ThePreviewOfEachKindOfDataIsHowItsFileBegins) {
     for (int row = 0; row < 7; ++row) {
         const QPointer<QDialog> dialog = openDialog("a.csv");
         choosePurpose(*dialog, ExportPurpose::data);
-        dialog->findChild<QComboBox*>("data")->setCurrentIndex(row);
+        dialog->findChild<QComboBox*>("format")->setCurrentIndex(row);
         const QString name = QString("%1.%2").arg(row).arg(QFileInfo(fileOf(*dialog)).suffix());
         fill(dialog->findChild<QLineEdit*>("path"), folder_.filePath(name));
         waitForRefresh();
@@ -331,19 +273,17 @@ TEST_F(ExportingTest, AVideoHasATargetPresetThatCanBeChanged) {
     };
     const auto settings = [&dialog] { return dynamic_cast<ExportDialog&>(*dialog).settings(); };
     EXPECT_EQ(settings().size, QSize(1920, 1080));
-    press("video", Qt::Key_End);
-    press("video", Qt::Key_Up);
-    press("video", Qt::Key_Up);
+    choosePurpose(*dialog, ExportPurpose::readme);
     EXPECT_EQ(fileOf(*dialog), path("a.gif"));
     EXPECT_EQ(settings().size, QSize(960, 540));
     EXPECT_EQ(settings().rate, 12);
     EXPECT_EQ(settings().mostBytes, 10'000'000);
-    press("rate", Qt::Key_End);
+    press("fps", Qt::Key_End);
     EXPECT_EQ(settings().rate, 50) << "the most that a GIF can have";
-    press("frame", Qt::Key_End);
+    press("size", Qt::Key_End);
     EXPECT_EQ(settings().size, QSize(1080, 1920));
-    press("pauses", Qt::Key_Space);
-    EXPECT_EQ(settings().captionPause, std::nullopt) << "without captions there is nothing to choose";
+    press("format", Qt::Key_Down);
+    EXPECT_EQ(settings().size, QSize(1280, 720)) << "another preset brings its own size";
 }
 
 TEST_F(ExportingTest, TheDialogShowsAVideosDurationAndAcceptsAnother) {
@@ -353,12 +293,12 @@ TEST_F(ExportingTest, TheDialogShowsAVideosDurationAndAcceptsAnother) {
     choosePurpose(*dialog, ExportPurpose::video);
     auto* length = dialog->findChild<QDoubleSpinBox*>(QStringLiteral("length"));
     ASSERT_NE(length, nullptr);
-    auto* content = dialog->findChild<QComboBox*>("telling");
+    auto* content = dialog->findChild<QComboBox*>("content");
     EXPECT_EQ(content->currentText(), "Story") << "also without captions";
     QTest::keyClick(content, Qt::Key_Down);
     ASSERT_TRUE(tests::eventually([length] { return length->value() > 0; }));
     const double before = length->value();
-    auto* pace = dialog->findChild<QComboBox*>(QStringLiteral("pace"));
+    auto* pace = dialog->findChild<QComboBox*>(QStringLiteral("event-time"));
     pace->setFocus();
     QTest::keyClick(pace, Qt::Key_Down);
     EXPECT_TRUE(tests::eventually([&] { return length->value() != before; })) << "another speed";
@@ -366,7 +306,6 @@ TEST_F(ExportingTest, TheDialogShowsAVideosDurationAndAcceptsAnother) {
     EXPECT_EQ(settings().length, std::nullopt);
     fill(length, QStringLiteral("12"));
     EXPECT_EQ(settings().length, 12);
-    EXPECT_EQ(pace->currentText(), "To fit the length");
     auto* news = dialog->findChild<QLabel*>(QStringLiteral("news"));
     fill(length, QStringLiteral("0.2"));
     ASSERT_TRUE(tests::eventually([news] { return news->isVisible(); }));
@@ -387,12 +326,13 @@ TEST_F(ExportingTest, VectorsUseMillimetresAndPrintPicturesMatchTheCommandLine) 
         QTest::keyClick(box, key);
     };
     const auto* size = dialog->findChild<QComboBox*>(QStringLiteral("size"));
-    EXPECT_EQ(size->currentText(), "1920 × 1080 pixels");
-    press("format", Qt::Key_Down);
+    EXPECT_EQ(size->currentText(), "1920 × 1080");
+    press("format", Qt::Key_Up);
     for (int row = 0; row < size->count(); ++row)
         EXPECT_TRUE(size->itemText(row).endsWith("mm")) << size->itemText(row).toStdString();
-    press("looks", Qt::Key_End);
+    press("theme", Qt::Key_End);
     EXPECT_EQ(fileOf(*dialog), path("a.svg"));
+    EXPECT_EQ(dialog->findChild<QComboBox*>("theme")->currentText().toStdString(), "Grey, for paper");
     pressExport(*dialog);
     ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
 
@@ -463,7 +403,7 @@ TEST_F(ExportingTest, AnExportCanBeCancelledAndLeavesNothing) {
     electLeader();
     const QPointer<QDialog> dialog = openDialog("video.html");
     choosePurpose(*dialog, ExportPurpose::video);
-    auto* video = dialog->findChild<QComboBox*>(QStringLiteral("video"));
+    auto* video = dialog->findChild<QComboBox*>(QStringLiteral("format"));
     video->setFocus();
     QTest::keyClick(video, Qt::Key_Down);
     pressExport(*dialog);
@@ -488,7 +428,7 @@ TEST_F(ExportingTest, TheDialogTakesATitleAndRemembersOnlyChanges) {
     electLeader();
     const QPointer<QDialog> dialog = openDialog("raft.html");
     choosePurpose(*dialog, ExportPurpose::video);
-    QTest::keyClick(dialog->findChild<QComboBox*>("video"), Qt::Key_End);
+    QTest::keyClick(dialog->findChild<QComboBox*>("format"), Qt::Key_End);
     QTest::keyClicks(dialog->findChild<QLineEdit*>("exportTitle"), "Week 3");
     pressExport(*dialog);
     ASSERT_TRUE(tests::eventually([&] { return !dialog || !dialog->isVisible(); }));
@@ -496,7 +436,7 @@ TEST_F(ExportingTest, TheDialogTakesATitleAndRemembersOnlyChanges) {
     QFile subtitles(path("week-3.vtt"));
     ASSERT_TRUE(subtitles.open(QIODevice::ReadOnly));
     EXPECT_TRUE(subtitles.readAll().contains("\nWeek 3\n"));
-    EXPECT_EQ(Settings().lastExport().keys().join(' ').toStdString(), "file frame kind rate source title video");
+    EXPECT_EQ(Settings().lastExport().keys().join(' ').toStdString(), "file purpose source title video/format");
     ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
     EXPECT_EQ(openDialog("b.vtt")->findChild<QLineEdit*>("exportTitle")->text(), "Week 3");
 }
@@ -548,9 +488,9 @@ TEST_F(ExportingTest, TheNextExportOffersWhatTheLastOneChose) {
         box->setFocus();
         QTest::keyClick(box, key);
     };
-    press("format", Qt::Key_Down);
+    press("format", Qt::Key_Up);
     press("size", Qt::Key_Down);
-    press("looks", Qt::Key_End);
+    press("theme", Qt::Key_End);
     pressExport(*dialog);
     ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
 
@@ -563,7 +503,7 @@ TEST_F(ExportingTest, TheNextExportOffersWhatTheLastOneChose) {
     EXPECT_EQ(chosen("format"), "SVG");
     EXPECT_EQ(chosen("each"), "This moment");
     EXPECT_EQ(chosen("size"), "Page, 170 mm");
-    EXPECT_EQ(chosen("looks"), "Grey, for paper");
+    EXPECT_EQ(chosen("theme"), "Grey, for paper");
 }
 
 TEST_F(ExportingTest, ExportAgainRepeatsTheLastExportInOneStep) {

@@ -347,12 +347,12 @@ TEST_F(Teaching, AfterACrashTheProposedQuestionHasAnAnswer) {
 
 TEST_F(Teaching, TheLayoutOfARunsExportIsNotForcedOnALecture) {
     addFigure8();
-    Settings().lastExport.set({{"kind", static_cast<int>(ExportKind::deck)}, {"layout", 1}});
+    Settings().lastExport.set({{"purpose", "slides"}, {"slides/layout", "ring"}});
     activate();
     key(Qt::Key_E, Qt::ControlModifier);
 
     auto* dialog = find<QDialog>("exportDialog");
-    EXPECT_EQ(dialog->findChild<QComboBox*>("layout")->currentText(), "As in each example");
+    EXPECT_EQ(dialog->findChild<QComboBox*>("layout")->currentText(), "Automatic");
     dialog->reject();
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/Sizes.h"
 #include "tests/support/scene/PictureChecks.h"
-#include "widgets/export/ExportSource.h"
+#include "tests/widgets/export/RandomScene.h"
+#include "widgets/export/ExportSteps.h"
 #include "widgets/page/RunView.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/paint/SheetPainter.h"
@@ -146,6 +148,36 @@ protected:
         return {};
     }
 
+    /// No arrow and no glyph on one touches a text or an entry, and no two glyphs touch each other.
+    static std::string whatArrowsCover(const scene::Picture& stage, const std::vector<scene::FigureArrow>& arrows) {
+        std::string problems = scene::joined(scene::whatCoversMessages(stage));
+        std::vector<const scene::Primitive*> marks;
+        for (const scene::Layer& layer : stage.layers) {
+            for (const scene::Primitive& each : layer.primitives) {
+                const auto isOfIt = [&each](const scene::FigureArrow& arrow) {
+                    const raft::Message& message = *arrow.message.message;
+                    const bool isLine = !std::holds_alternative<scene::Text>(each.shape) && each.stroke.width != 1.2;
+                    return each.id == scene::messageId(arrow.message.id) ||
+                           (isLine && each.id == scene::linkId(message.from, message.to));
+                };
+                if (std::ranges::any_of(arrows, isOfIt))
+                    marks.push_back(&each);
+            }
+        }
+        for (const scene::Primitive* text : allTextsOf(stage)) {
+            const auto touchesIt = [text](const scene::Primitive* mark) {
+                // Glyphs and entries lie on top of all lines.
+                const bool isBelow =
+                    (text->id.subject == scene::Subject::message || text->id.subject == scene::Subject::entry) &&
+                    mark->id.subject == scene::Subject::link;
+                return mark->id != text->id && !isBelow && scene::touches(*mark, scene::bounds(*text).grown(-1));
+            };
+            if (text->id.subject != scene::Subject::nothing && std::ranges::any_of(marks, touchesIt))
+                problems += "covered: " + std::get<scene::Text>(text->shape).text + "\n";
+        }
+        return problems;
+    }
+
     static std::string nameOf(const scene::Id& id) {
         return "subject " + std::to_string(static_cast<int>(id.subject)) + " of S" + std::to_string(id.server) +
                ", number " + std::to_string(id.number) + "\n";
@@ -194,6 +226,37 @@ TEST_F(EveryStep, OfEveryScenarioIsLegibleAndStandsStill) {
         survey.addBookmarks();
         check(*source, steps, survey.needs(), source->layout(), name.toStdString());
     }
+}
+
+TEST_F(EveryStep, OfARandomSceneIsALegibleFigure) {
+    std::size_t arrows = 0;
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(200); ++seed) {
+        const raft::Scenario run = tests::randomScene(seed);
+        const auto source = sourceOf(run);
+        const ExportedSteps steps = exportedSteps(*source, [](double) { return true; }).value();
+        for (const ExportedStep& step : steps) {
+            // The panels of a figure across a page, and a picture by itself.
+            for (const auto& [layout, size] : {std::pair(scene::Layout::rows, scene::Size{400, 290}),
+                                               {scene::Layout::ring, {400, 400}},
+                                               {scene::Layout::ring, {960, 540}}}) {
+                scene::SheetLook look = source->look({960, 540}, {scene::Part::stage});
+                look.size = size;
+                look.options.layout = layout;
+                const scene::Sheet sheet = source->picture(step.moment, look, true);
+                const scene::Picture& stage = sheet.parts.at(0).picture;
+                const std::vector<scene::FigureArrow>& shown = source->maker().frame().arrows.value();
+                arrows += shown.size();
+                const std::string where = "seed" + std::to_string(seed) + "-" + std::to_string(step.moment.events) +
+                                          "-" + std::to_string(std::lround(size.height));
+                EXPECT_EQ(scene::joined(scene::whatOverlaps(stage)) + scene::joined(scene::whatLeaves(stage)) +
+                              whatArrowsCover(stage, shown),
+                          "")
+                    << where;
+                keep(sheet, where);
+            }
+        }
+    }
+    EXPECT_GT(arrows, 50U);
 }
 
 TEST_F(EveryStep, OfEveryLectureIsLegibleAndStandsStill) {

@@ -65,7 +65,7 @@ TEST_F(UncaptionedRun, AsAFigureShowsTheWinningVotesAndExplainsTheServers) {
 
     for (const char* text : {">3 of 5 ✓<", "wins term", ">Leader<", ">Follower<", ">Candidate<", ">Stopped<"})
         EXPECT_TRUE(figure.contains(text)) << text;
-    EXPECT_TRUE(figure.contains(">(f) ") && !figure.contains(">(g) ")) << "six of its ten steps fit on a page";
+    EXPECT_TRUE(figure.contains(">(f) ") && !figure.contains(">(g) ")) << "a figure has at most six steps";
 }
 
 } // namespace raftarium

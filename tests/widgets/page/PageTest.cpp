@@ -28,6 +28,11 @@ protected:
     void open(const PageSettings& settings = {}) {
         page = std::make_unique<Page>(*raft::readScenario(run()), settings, measure, words);
     }
+    void openFreeCluster(const PageSettings& settings) {
+        const auto free = raft::readScenario(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 5},
+            "actions": [{"do": "timeout", "server": 1}, {"at": 100, "do": "submit", "server": "leader", "command": "set x 1"}]})");
+        page = std::make_unique<Page>(free.value(), settings, measure, words);
+    }
     static std::string run() {
         return *raft::loadFile(std::string(tests::resourcesFolder()) + "/scenarios/log-replication.raft");
     }
@@ -49,6 +54,35 @@ protected:
     Words words;
     std::unique_ptr<Page> page;
 };
+
+TEST_F(PageTest, PlayTellsEachStepAndHurriesThroughTheAuthorsPauses) {
+    openFreeCluster({.to = 900, .steps = {{10, "First"}, {800, "Much later"}}});
+    page->play();
+    std::map<std::string, int> frames;
+    int all = 0;
+    for (; page->isPlaying() && all < 10'000; ++all) {
+        frames[page->sentence()] += events() == 10 || events() == 800 ? 1 : 0;
+        page->tick(0.1);
+    }
+    EXPECT_EQ(events(), 900U);
+    EXPECT_GE(std::min(frames["First"], frames["Much later"]), 14);
+    EXPECT_LT(all, 150);
+}
+
+TEST_F(PageTest, InANarrowFrameTheTableGivesWayToRolesAndTerms) {
+    openFreeCluster({});
+    page->setLook({.size = {680, 420}});
+    page->toEnd();
+    std::string texts;
+    for (const Layer& layer : page->sheet().find(Part::stage)->picture.layers) {
+        for (const Primitive& each : layer.primitives) {
+            if (const auto* text = std::get_if<Text>(&each.shape); text && each.id == serverId(2))
+                texts += text->text + "|";
+        }
+    }
+    EXPECT_EQ(page->sheet().find(Part::logs), nullptr);
+    EXPECT_TRUE(texts.find("term 1") != std::string::npos && texts.find("follower") != std::string::npos) << texts;
+}
 
 TEST_F(PageTest, AStoryEndsWhereItsAuthorSaysAndTheReaderCanContinue) {
     open({.from = 5, .to = 20});

@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "widgets/export/dialog/ExportPurposes.h"
+#include "widgets/export/ExportOptions.h"
+#include "widgets/export/dialog/ExportPresets.h"
 #include "widgets/playback/Session.h"
 #include "widgets/playback/ViewState.h"
 
 #include <QVariantMap>
 #include <QWidget>
 
-#include <optional>
 #include <vector>
 
-class QCheckBox;
 class QComboBox;
 class QDoubleSpinBox;
 
 /// The fields of the export dialog.
 namespace raftarium {
 
-/// Shows only the choices for one kind of export. The choices for other kinds are kept.
+/// A field for each option of `exportOptionTable` that suits the purpose, named after it. Each purpose has its own
+/// choices.
 class ExportChoices : public QWidget {
     Q_OBJECT
 
@@ -29,19 +29,21 @@ public:
     /// A lesson or a lecture is exported whole, so it has fewer choices than a run.
     void setPurpose(ExportPurpose purpose, bool isRun);
     /// Which fields are shown. Slides are a deck in this sense, whatever their format.
-    [[nodiscard]] ExportKind kind() const { return kind_; }
+    [[nodiscard]] ExportKind kind() const { return kindFor(purpose_); }
     /// The file's extension, without the dot.
     [[nodiscard]] QString ending() const;
     [[nodiscard]] const ExportFormat& format() const;
     /// Whether the export writes one file for each of several moments.
     [[nodiscard]] bool isSeries() const;
+    /// Whether the export goes through the steps of a run.
+    [[nodiscard]] bool hasSteps() const;
     /// The chosen settings, without title and source.
     [[nodiscard]] ExportSettings settings() const;
-    /// The choices that differ from the usual ones, by field name. Moments are stored by their meaning, so "the end" is
-    /// still the end after the run has grown.
+    /// What the user has chosen, as "paper/size" and "page", and nothing that was only proposed. Moments are stored by
+    /// their meaning, so "the end" is still the end after the run has grown.
     [[nodiscard]] QVariantMap chosen() const;
     [[nodiscard]] static ExportPurpose purposeIn(const QVariantMap& before);
-    /// Restores these choices, where they still exist.
+    /// Restores these choices. Those that no longer exist have no effect.
     void choose(const QVariantMap& before);
     /// Shows how many seconds the chosen video takes, unless the user has entered a length.
     void showLength(double seconds);
@@ -50,73 +52,49 @@ signals:
     void changed();
 
 private:
-    /// A choice, and the kinds of export that it applies to.
+    /// The names of values, each with its label.
+    using Values = std::vector<std::pair<QString, QString>>;
+
     struct Field {
-        QWidget* box;
-        std::vector<ExportKind> kinds;
+        const ExportOption* option;
+        QWidget* input;
+    };
+    /// A choice in the fields From, To and "Opens with". A stretch that begins with an event includes it.
+    struct ListedMoment {
+        QString name;
+        QString label;
+        ExportPlace place;
+        ExportPlace beginning;
     };
 
-    void addField(const char* name, const QString& label, QWidget* field, const std::vector<ExportKind>& kinds);
-    QComboBox* addChoice(const char* name, const QString& label, const QStringList& choices,
-                         const std::vector<ExportKind>& kinds);
-    QCheckBox* addCheck(const char* name, const QString& label, bool isChecked, const std::vector<ExportKind>& kinds);
-    void addFields();
-    void addChecks();
-    [[nodiscard]] bool offersBranches() const;
-    void fillMoments();
-    void addKeyEvents();
-    void addMoment(const QString& words, raft::EventIndex events, const QString& key, std::optional<int> longest = {});
-    void applyFormat();
-    void applyFigure();
-    void proposeForPaper();
-    [[nodiscard]] bool isFigure() const;
-    void followLength();
-    void applyPreset();
-    void applyChoices();
-    [[nodiscard]] scene::Layout chosenLayout() const;
+    QComboBox* addChoice(QLayout& row, const char* name, const QString& label);
+    QWidget* addField(QLayout& row, QLayout& checks, const ExportOption& option);
+    void listMoments();
+    void take(const char* name, const QString& value);
+    void refresh();
+
+    [[nodiscard]] QString keyOf(const char* name) const;
+    [[nodiscard]] ExportPreset formatPreset() const;
+    [[nodiscard]] const ExportPreset* momentsPreset() const;
+    [[nodiscard]] bool showsOneMoment() const;
+    [[nodiscard]] Values valuesOf(const ExportOption& option) const;
+    [[nodiscard]] QString proposalFor(const ExportOption& option) const;
+    [[nodiscard]] QString valueOf(const ExportOption& option) const;
+    [[nodiscard]] bool suits(const ExportOption& option) const;
+    [[nodiscard]] bool isOffered(const ExportOption& option) const;
+    [[nodiscard]] ExportSettings settingsFrom(bool (ExportChoices::*counts)(const ExportOption&) const) const;
     void fillStretch(ExportSettings& settings) const;
-    void fillVideo(ExportSettings& settings) const;
-    void fillPicture(ExportSettings& settings) const;
 
     const Session& session_;
     const ViewState& view_;
-    ExportKind kind_ = ExportKind::page;
+    ExportPurpose purpose_ = ExportPurpose::page;
     bool isRun_ = true;
-    /// Whether the format of a picture has had its first value.
-    bool hasPictureFormat_ = false;
-    QLayout* row_ = nullptr;
-    std::vector<Field> fields_;
-    QComboBox* program_ = nullptr;
-    QComboBox* video_ = nullptr;
-    QComboBox* frame_ = nullptr;
-    QComboBox* rate_ = nullptr;
-    QComboBox* picture_ = nullptr;
-    QComboBox* content_ = nullptr;
-    QComboBox* data_ = nullptr;
+    QComboBox* format_ = nullptr;
     QComboBox* each_ = nullptr;
-    QComboBox* size_ = nullptr;
-    QComboBox* boards_ = nullptr;
-    QComboBox* videoContent_ = nullptr;
-    QComboBox* preview_ = nullptr;
-    QComboBox* from_ = nullptr;
-    QComboBox* to_ = nullptr;
-    QComboBox* pace_ = nullptr;
     QDoubleSpinBox* length_ = nullptr;
-    QComboBox* layout_ = nullptr;
-    QComboBox* looks_ = nullptr;
-    QCheckBox* clips_ = nullptr;
-    QCheckBox* notes_ = nullptr;
-    QCheckBox* logs_ = nullptr;
-    QCheckBox* strip_ = nullptr;
-    QCheckBox* spaceTime_ = nullptr;
-    QCheckBox* pauses_ = nullptr;
-    QCheckBox* outlines_ = nullptr;
-    QCheckBox* acts_ = nullptr;
-    QCheckBox* whole_ = nullptr;
-    QCheckBox* branches_ = nullptr;
-    QCheckBox* legend_ = nullptr;
-    /// All choices as the dialog opens without earlier ones.
-    QVariantMap usual_;
+    std::vector<Field> fields_;
+    std::vector<ListedMoment> moments_;
+    QVariantMap chosen_;
 };
 
 } // namespace raftarium

@@ -11,6 +11,7 @@
 #include "widgets/export/dialog/ExportJob.h"
 #include "widgets/export/dialog/ExportPlanner.h"
 #include "widgets/export/dialog/ExportPreview.h"
+#include "widgets/export/dialog/ExportStepList.h"
 #include "widgets/scene/frame/Highlights.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
@@ -28,7 +29,7 @@
 #include <QRegularExpression>
 #include <algorithm>
 
-// The purposes are on the left, the preview beside them, and the choices for the selected purpose below the preview.
+// From the left: the purposes, the preview with the choices below it, and the steps.
 
 namespace raftarium {
 
@@ -61,6 +62,7 @@ ExportDialog::ExportDialog(Session& session, const ViewState& view, std::vector<
     , subjects_(named("subject", new QComboBox))
     , preview_(new ExportPreview(session, view, titleOfRun(offers_.back(), session)))
     , choices_(new ExportChoices(session, view))
+    , steps_(new ExportStepList)
     , planner_(new ExportPlanner([this] { return offer().make(); }, this))
     , frame_(named("moment", new QSlider(Qt::Horizontal)))
     , position_(named("position", new QLabel))
@@ -81,8 +83,9 @@ ExportDialog::ExportDialog(Session& session, const ViewState& view, std::vector<
     grid->addLayout(makeSide(), 0, 0, 3, 1);
     grid->addWidget(preview_, 0, 1);
     grid->addLayout(slider, 1, 1);
-    grid->addWidget(choices_, 2, 1);
-    grid->addLayout(makeFoot(), 3, 0, 1, 2);
+    grid->addWidget(choices_, 2, 1, 1, 2);
+    grid->addWidget(makeSteps(session), 0, 2, 2, 1);
+    grid->addLayout(makeFoot(), 3, 0, 1, 3);
     grid->setRowStretch(0, 1);
     grid->setColumnStretch(1, 1);
     connect(choices_, &ExportChoices::changed, this, &ExportDialog::renew);
@@ -94,12 +97,13 @@ ExportDialog::ExportDialog(Session& session, const ViewState& view, std::vector<
     setBusy(false);
     // Large text needs a larger dialog.
     constexpr double kUsualText = 17;
-    const QSize usual = QSize(1016, 620) * std::max(1.0, fontMetrics().height() / kUsualText);
+    const QSize usual = QSize(1240, 660) * std::max(1.0, fontMetrics().height() / kUsualText);
     resize(parent ? usual.boundedTo(parent->size()) : usual);
 }
 
 void ExportDialog::resizeEvent(QResizeEvent* event) {
-    purposes_->fitInto(width() / 3);
+    purposes_->fitInto(width() / 4);
+    steps_->parentWidget()->setFixedWidth(width() * 27 / 100);
     QDialog::resizeEvent(event);
 }
 
@@ -128,6 +132,22 @@ QLayout* ExportDialog::makeSide() {
     }
     add(tr("Title"), ownTitle_);
     return column;
+}
+
+QWidget* ExportDialog::makeSteps(Session& session) {
+    auto* box = new QWidget;
+    QLabel* hint = makeParagraph("stepsHint", tr("Tick the steps to show. Double-click one to reword it."));
+    hint->setBuddy(steps_);
+    steps_->setAccessibleName(tr("Steps"));
+    steps_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    QVBoxLayout* column = makeColumn(box, {}, 4);
+    column->addWidget(hint);
+    column->addWidget(steps_, 1);
+    connect(steps_, &QListWidget::itemSelectionChanged, this, &ExportDialog::showSelectedStep);
+    connect(steps_, &ExportStepList::tickWanted, this, &ExportDialog::tickWanted);
+    connect(steps_, &ExportStepList::captionWanted, &session, &Session::setCaptionAt);
+    connect(steps_, &QListWidget::itemChanged, this, &ExportDialog::renew);
+    return box;
 }
 
 const ExportDialog::Offer& ExportDialog::offer() const { return offers_.at(subjects_->currentIndex()); }
@@ -228,20 +248,21 @@ void ExportDialog::renew() {
     renameFile();
     const ExportFormat& format = choices_->format();
     const ExportSettings wanted = settings();
-    const bool hasSteps = !isRun() || wanted.handout == Handout::slides;
-    if (hasSteps)
+    const bool hasSlides = !isRun() || wanted.handout == Handout::slides;
+    const bool hasSteps = choices_->hasSteps();
+    if (hasSlides || hasSteps)
         preview_->clear();
     else
         preview_->show(format, wanted);
-    const bool hasFrames = hasSteps || format.kind == ExportKind::video;
+    steps_->parentWidget()->setVisible(hasSteps);
+    const bool hasFrames = hasSlides || format.kind == ExportKind::video;
     plan_.reset();
     frame_->setVisible(hasFrames);
     frame_->setEnabled(false);
     position_->setVisible(hasFrames);
     position_->clear();
-    if (hasFrames || format.kind == ExportKind::page ||
-        (choices_->kind() == ExportKind::picture && !wanted.showsCharts))
-        planner_->ask({format, wanted, choices_->isSeries(), preview_->theme()});
+    if (hasFrames || hasSteps || (choices_->kind() == ExportKind::picture && !wanted.showsCharts))
+        planner_->ask({format, wanted, choices_->isSeries(), preview_->theme(), hasSteps});
     else
         planner_->forget();
     showProblem({});
@@ -263,6 +284,7 @@ void ExportDialog::showProblem(const QString& problem) {
 /// Shows the exact preview and a video's length, or why the export is impossible.
 void ExportDialog::showPlan(const std::shared_ptr<PlannedExport>& plan, const QString& problem) {
     showProblem(problem);
+    steps_->showSteps(plan->steps);
     if (!problem.isEmpty())
         return;
     const auto frames = static_cast<int>(lengthOf(plan->film));
@@ -276,8 +298,21 @@ void ExportDialog::showPlan(const std::shared_ptr<PlannedExport>& plan, const QS
     frame_->setValue(first);
     plan_ = plan;
     showFrame(first);
+    showSelectedStep();
     if (choices_->kind() == ExportKind::video)
         choices_->showLength(static_cast<double>(frames) / plan->rate());
+}
+
+void ExportDialog::showSelectedStep() {
+    const ExportedStep* step = steps_->selected();
+    if (!plan_ || !step)
+        return;
+    if (const auto frame = plan_->frameOf(*step)) {
+        frame_->setValue(static_cast<int>(*frame));
+        return showFrame(frame_->value());
+    }
+    preview_->show(plan_, *step);
+    position_->setText(step->isShown() ? QString() : tr("Left out"));
 }
 
 void ExportDialog::showFrame(int frame) {
@@ -316,10 +351,7 @@ void ExportDialog::choose(const QVariantMap& before) {
         renameFile();
     }
     purposes_->setPurpose(ExportChoices::purposeIn(before));
-    QVariantMap fitting = before;
-    if (!isRun() && !before.contains(QStringLiteral("lessons")))
-        fitting.remove(QStringLiteral("layout"));
-    choices_->choose(fitting);
+    choices_->choose(before);
 }
 
 void ExportDialog::repeat(const QVariantMap& before, bool isSameRun) {
@@ -331,7 +363,8 @@ void ExportDialog::repeat(const QVariantMap& before, bool isSameRun) {
                    before.value(QStringLiteral("lessons")) == each.title;
         return !before.contains(QStringLiteral("lessons")) && (isSameRun || (hasSameFile && !each.file.isEmpty()));
     });
-    if (before.isEmpty() || same == offers_.end())
+    // Version 1.1 stored its choices in another way, and other settings must not overwrite the file.
+    if (!before.contains(QStringLiteral("purpose")) || same == offers_.end())
         return;
     chooseOffer(static_cast<int>(same - offers_.begin()));
     choose(before);
@@ -360,6 +393,7 @@ QStringList ExportDialog::existing() const {
 }
 
 void ExportDialog::begin() {
+    steps_->finishEditing();
     const QStringList old = existing();
     if (old.isEmpty()) {
         run();
@@ -418,7 +452,7 @@ void ExportDialog::detach() {
 /// During an export, nothing can be chosen.
 void ExportDialog::setBusy(bool isBusy) {
     auto* browse = findChild<QWidget*>(QStringLiteral("browse"));
-    for (QWidget* each : std::initializer_list<QWidget*>{purposes_, ownTitle_, choices_, path_, browse})
+    for (QWidget* each : std::initializer_list<QWidget*>{purposes_, ownTitle_, choices_, steps_, path_, browse})
         each->setEnabled(!isBusy);
     subjects_->setEnabled(!isBusy && !needsRun(purposes_->purpose()));
     detach_->setVisible(isBusy);

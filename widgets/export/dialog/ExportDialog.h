@@ -26,6 +26,7 @@ class ExportChoices;
 class ExportPurposes;
 class ExportPreview;
 class ExportPlanner;
+class ExportStepList;
 struct PlannedExport;
 
 /// Asks what the export is for, how it should look, and where it goes. The export runs while the dialog is open and can
@@ -62,6 +63,8 @@ public:
 
 signals:
     void exported(const QStringList& files);
+    /// The user has ticked or unticked a step of the run. The receiver must store that in the run's offer at once.
+    void tickWanted(const raft::Moment& moment, std::optional<bool> isShown);
     /// The user does not want to wait. The receiver must give the running job a new parent.
     void detached(raftarium::ExportJob* job);
 
@@ -71,6 +74,7 @@ protected:
 
 private:
     QLayout* makeSide();
+    QWidget* makeSteps(Session& session);
     QLayout* makeFoot();
     [[nodiscard]] const Offer& offer() const;
     [[nodiscard]] bool isRun() const;
@@ -80,6 +84,7 @@ private:
     void showPlan(const std::shared_ptr<PlannedExport>& plan, const QString& problem);
     void showProblem(const QString& problem);
     void showFrame(int frame);
+    void showSelectedStep();
     void choosePath();
     [[nodiscard]] QStringList existing() const;
     void begin();
@@ -95,6 +100,7 @@ private:
     QComboBox* subjects_;
     ExportPreview* preview_;
     ExportChoices* choices_;
+    ExportStepList* steps_;
     ExportPlanner* planner_;
     /// The slide, or the frame of a video, that the preview shows.
     QSlider* frame_;

@@ -23,6 +23,9 @@ struct PlannedExport {
     bool isSeries = false;
     /// The theme of a page that follows its reader's system.
     scene::ThemeKind usualTheme = scene::ThemeKind::light;
+    /// Whether it goes through the steps of a run, and the list of them. That is there even if no step is ticked.
+    bool hasSteps = false;
+    ExportedSteps steps{};
     ExportSubject subject{};
     /// The frames of a video, a frame for each slide, or the one picture that other files show first.
     Film film{};
@@ -35,6 +38,10 @@ struct PlannedExport {
 
     /// In frames per second; 1 for slides.
     [[nodiscard]] int rate() const;
+    /// The frame of the film that shows a step; none if the film does not go through it.
+    [[nodiscard]] std::optional<std::size_t> frameOf(const ExportedStep& step) const;
+    /// The step's own picture; in a figure, all panels with a frame around its own.
+    [[nodiscard]] IllustratedSheet pictureOf(const ExportedStep& step) const;
 };
 
 /// Plans an export on a thread of its own, while its settings are still being chosen.

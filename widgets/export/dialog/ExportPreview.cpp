@@ -84,6 +84,12 @@ void ExportPreview::show(const ExportPlanner::Plan& plan, std::size_t frame) {
     update();
 }
 
+void ExportPreview::show(const ExportPlanner::Plan& plan, const ExportedStep& step) {
+    plan_ = plan;
+    shown_ = plan->pictureOf(step);
+    update();
+}
+
 void ExportPreview::showCharts(const scene::SheetLook& look) {
     const QSize size(static_cast<int>(look.size.width), static_cast<int>(look.size.height));
     charts_ = QImage(size, QImage::Format_RGB32);

@@ -25,6 +25,8 @@ public:
     void show(const ExportFormat& format, const ExportSettings& settings);
     /// Shows exactly what was planned: this frame of its film.
     void show(const ExportPlanner::Plan& plan, std::size_t frame = 0);
+    /// Shows one of the plan's steps.
+    void show(const ExportPlanner::Plan& plan, const ExportedStep& step);
     /// The theme of the window.
     [[nodiscard]] scene::ThemeKind theme() const { return view_.theme().kind; }
     /// Whether the preview is exact rather than an approximation.

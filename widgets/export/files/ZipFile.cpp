@@ -30,10 +30,10 @@ void ZipFile::add(const QString& name, const QByteArray& content, Packing packin
     zip_fileinfo info{};
     info.tmz_date.tm_year = kFirstYearOfZip;
     info.tmz_date.tm_mday = 1;
-    const int method = packing == Packing::deflated ? Z_DEFLATED : 0;
+    const int level = packing == Packing::deflated ? Z_DEFAULT_COMPRESSION : Z_BEST_SPEED;
     errno = 0;
-    check(zipOpenNewFileInZip(archive_, name.toUtf8().constData(), &info, nullptr, 0, nullptr, 0, nullptr, method,
-                              Z_DEFAULT_COMPRESSION) == ZIP_OK &&
+    check(zipOpenNewFileInZip(archive_, name.toUtf8().constData(), &info, nullptr, 0, nullptr, 0, nullptr, Z_DEFLATED,
+                              level) == ZIP_OK &&
           zipWriteInFileInZip(archive_, content.constData(), static_cast<unsigned>(content.size())) == ZIP_OK &&
           zipCloseFileInZip(archive_) == ZIP_OK);
 }

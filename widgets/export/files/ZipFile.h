@@ -12,7 +12,9 @@ namespace raftarium {
 /// Each member goes to the disk when it is added. The same members always give the same bytes.
 class ZipFile {
 public:
-    enum class Packing : std::uint8_t { stored, deflated };
+    /// Both are deflated, since minizip-ng writes stored members in a way that LibreOffice and Java refuse. Little time
+    /// is spent on content that is packed already.
+    enum class Packing : std::uint8_t { packedAlready, deflated };
 
     /// Creates the file at `path`; errors refer to it as `shown`.
     ZipFile(const QString& path, QString shown);

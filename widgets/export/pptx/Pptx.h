@@ -51,9 +51,11 @@ struct Picture {
     QRectF place{};
     QString description{};
     QByteArray png{};
-    /// If there is one, it plays in place of the picture when the slide appears, and the slide's text waits for its
-    /// end.
+    /// If there is one, it plays when the slide appears. The picture lies on top of it, and waits for its end together
+    /// with the slide's text. So a program that plays nothing shows the picture.
     QByteArray mp4{};
+    /// Its first frame, as a PNG.
+    QByteArray poster{};
     int milliseconds = 0;
 };
 

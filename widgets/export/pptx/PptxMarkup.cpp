@@ -133,9 +133,23 @@ QString tableXml(const Table& table, int id, const QString& language) {
 
 QString timingXml(int milliseconds, bool hasText) {
     const QString length = QString::number(milliseconds);
+    // The template numbers its own nodes up to 6.
+    int id = 7;
+    const auto appears = [&](const char* shape, const char* group) {
+        id += 2;
+        return filled("appears", {{"milliseconds", length},
+                                  {"id", QString::number(id - 2)},
+                                  {"nextId", QString::number(id - 1)},
+                                  {"shape", QLatin1String(shape)},
+                                  {"group", QLatin1String(group)}});
+    };
+    QString appearing = appears("5", "");
+    if (hasText)
+        appearing += appears("3", R"( grpId="0")");
     return filled("timing",
                   {{"milliseconds", length},
-                   {"text", hasText ? filled("text-appears", {{"milliseconds", length}}) : QString()},
+                   {"appearing", appearing},
+                   {"videoId", QString::number(id)},
                    {"builds", QLatin1String(hasText ? R"(<p:bldLst><p:bldP spid="3" grpId="0"/></p:bldLst>)" : "")}});
 }
 
@@ -163,7 +177,7 @@ QString filled(const char* file, const std::map<std::string, QString>& values) {
 }
 
 QString slideXml(const Page& page, const QString& language) {
-    // The templates give the slide's own group the id 1, its text 3, and its picture 4.
+    // The templates give the slide's own group the id 1, its text 3, its clip 4, and the clip's still 5.
     QString shapes =
         textBoxXml(page.title, 2, "Title", page.isTitle ? R"(type="ctrTitle")" : R"(type="title")", language);
     if (!page.body.paragraphs.empty())
@@ -173,12 +187,15 @@ QString slideXml(const Page& page, const QString& language) {
     int id = 4;
     for (std::size_t i = 0; i < page.pictures.size(); ++i) {
         const Picture& picture = page.pictures[i];
-        shapes += filled(picture.mp4.isEmpty() ? "picture" : "clip", {{"id", QString::number(id++)},
-                                                                      {"link", pictureLink(i)},
-                                                                      {"description", xmlText(picture.description)},
-                                                                      {"frame", frameXml(picture.place)}});
-        if (!picture.mp4.isEmpty())
+        if (!picture.mp4.isEmpty()) {
+            shapes += filled("clip", {{"frame", frameXml(picture.place)}});
             timing = timingXml(picture.milliseconds, !page.body.paragraphs.empty());
+            ++id;
+        }
+        shapes += filled("picture", {{"id", QString::number(id++)},
+                                     {"link", pictureLink(i)},
+                                     {"description", xmlText(picture.description)},
+                                     {"frame", frameXml(picture.place)}});
     }
     for (const TextBox& box : page.moreText)
         shapes += textBoxXml(box, id++, box.isCode ? "Code" : "Text", nullptr, language);

@@ -72,7 +72,7 @@ raft::Expected<void> Writer::add(const Page& page) {
     for (std::size_t i = 0; i < page.pictures.size(); ++i) {
         const QString suffix = i == 0 ? QString() : QStringLiteral("-%1").arg(i + 1);
         links.push_back({pictureLink(i), "image", numbered("ppt/media/image%1") + suffix + QLatin1String(".png")});
-        zip_.add(links.back().target, page.pictures[i].png, ZipFile::Packing::stored);
+        zip_.add(links.back().target, page.pictures[i].png, ZipFile::Packing::packedAlready);
     }
     if (!page.pictures.empty() && !page.pictures.front().mp4.isEmpty()) {
         // The standard knows only the first link. PowerPoint needs the second for a video inside the file.
@@ -80,8 +80,16 @@ raft::Expected<void> Writer::add(const Page& page) {
         links.push_back({QStringLiteral("video"), "video", clip});
         links.push_back(
             {QStringLiteral("media"), "http://schemas.microsoft.com/office/2007/relationships/media", clip});
-        zip_.add(clip, page.pictures.front().mp4, ZipFile::Packing::stored);
+        zip_.add(clip, page.pictures.front().mp4, ZipFile::Packing::packedAlready);
+        // A clip mostly begins with the still of the slide before.
+        const bool isKnown = page.pictures.front().poster == lastStill_;
+        links.push_back({QStringLiteral("poster"), "image",
+                         isKnown ? QStringLiteral("ppt/media/image%1.png").arg(slides_.size())
+                                 : numbered("ppt/media/poster%1.png")});
+        if (!isKnown)
+            zip_.add(links.back().target, page.pictures.front().poster, ZipFile::Packing::packedAlready);
     }
+    lastStill_ = page.pictures.empty() ? QByteArray() : page.pictures.front().png;
     if (!page.notes.isEmpty()) {
         hasNotes_ = true;
         links.push_back({QStringLiteral("notes"), "notesSlide", numbered("ppt/notesSlides/notesSlide%1.xml")});
@@ -129,6 +137,10 @@ raft::Expected<void> Writer::finish() {
     links.push_back({QStringLiteral("theme"), "theme", QStringLiteral("ppt/theme/theme1.xml")});
     links.push_back({QStringLiteral("settings"), "presProps", QStringLiteral("ppt/presProps.xml")});
     addPart(links.back().target, "officedocument.presentationml.presProps", filled("settings"));
+    links.push_back({QStringLiteral("view"), "viewProps", QStringLiteral("ppt/viewProps.xml")});
+    addPart(links.back().target, "officedocument.presentationml.viewProps", filled("view"));
+    links.push_back({QStringLiteral("tables"), "tableStyles", QStringLiteral("ppt/tableStyles.xml")});
+    addPart(links.back().target, "officedocument.presentationml.tableStyles", filled("table-styles"));
     QString notes;
     if (hasNotes_) {
         links.push_back({QStringLiteral("notes"), "notesMaster", kNotesMaster});

@@ -37,6 +37,8 @@ private:
     /// The XML that names the type of each part.
     QString types_;
     bool hasNotes_ = false;
+    /// The first picture of the last slide.
+    QByteArray lastStill_;
 };
 
 } // namespace raftarium::pptx

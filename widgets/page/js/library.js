@@ -3,7 +3,7 @@
 
 import { peek, unpacked } from "./program.js";
 
-/** @type {any} As widgets/export/SiteFile.cpp writes it. */
+/** @type {any} As widgets/export/site/SiteFile.cpp writes it. */
 export let library;
 /** @type {Record<string, string>} The translations, by their English texts. */
 export let words = {};

@@ -22,6 +22,8 @@ export function sheet(...content) {
   const way = element("p", "");
   way.append(button(say("close"), closeSheet));
   box.append(...content, way);
+  // Its heading, or else its first words, name it for a screen reader.
+  box.setAttribute("aria-label", box.firstElementChild.textContent);
   document.body.append(box);
   box.focus();
   return box;

@@ -163,6 +163,19 @@ struct WitnessMark {
     raft::EventIndex event = raft::kNoEvent;
 };
 
+/// Which messages a figure shows.
+enum class Arrows : std::uint8_t {
+    ofLastEvent,       ///< those that have led to the last event, or that it has sent
+    withoutHeartbeats, ///< those under way that carry something; if there are none, those of the last event
+    allUnderWay,
+};
+
+/// A message in a figure. It need not be in flight.
+struct FigureArrow {
+    raft::InFlight message;
+    bool isLost = false;
+};
+
 /// One moment to show.
 struct Frame {
     raft::Cluster cluster;
@@ -203,6 +216,8 @@ struct Frame {
         raft::ServerSet granted{};
         raft::ServerSet denied{};
     } victory{};
+    /// A figure has these instead of the messages in flight.
+    std::optional<std::vector<FigureArrow>> arrows{};
 };
 
 } // namespace scene

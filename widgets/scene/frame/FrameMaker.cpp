@@ -3,8 +3,10 @@
 
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/Details.h"
+#include "widgets/scene/frame/StageFacts.h"
 
 #include <algorithm>
+#include <set>
 
 // Looks back over the last events for those that are still visible.
 
@@ -141,6 +143,67 @@ void FrameMaker::addVictory(Frame& frame) const {
         return;
     frame.victory = {last.server, host->server.state().votesGranted, host->server.state().votesDenied};
     frame.victory.granted.insert(vote->message->from);
+}
+
+/// It is crossed out if it cannot arrive as things stand.
+static FigureArrow arrowUnderWay(const raft::InFlight& flight, const raft::Cluster& cluster) {
+    const raft::Message& message = *flight.message;
+    const raft::Host* receiver = cluster.findHost(message.to);
+    return {flight, flight.fate != raft::LossReason::none || (receiver && receiver->stopped)};
+}
+
+std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& cluster) const {
+    constexpr std::uint16_t kMajority = raft::mark::kLeader | raft::mark::kCommit;
+    const raft::BranchHistory& history = timeline_.history();
+    const raft::EventIndex events = cluster.eventCount();
+    std::vector<FigureArrow> arrows;
+    if (events == 0 || (history.record(events - 1).marks & raft::mark::kInteresting) == 0)
+        return arrows;
+    const raft::Event last = book_.at(events - 1).event;
+    if (!last.message) {
+        for (const raft::InFlight& flight : last.sent)
+            arrows.push_back(arrowUnderWay(flight, cluster));
+        return arrows;
+    }
+    arrows.push_back({*last.message, last.loss != raft::LossReason::none});
+    // The reply that completes a majority stands for all that belong to it.
+    const raft::Message& deciding = *last.message->message;
+    const bool hasMajority = deciding.isReply() && (last.record.marks & kMajority) != 0;
+    for (raft::EventIndex back = 2; hasMajority && back <= std::min(events, kFarthest); ++back) {
+        const raft::EventRecord record = history.record(events - back);
+        if (record.server != deciding.to || (record.marks & raft::mark::kInteresting) == 0)
+            continue;
+        if ((record.marks & (kMajority | raft::mark::kElection)) != 0)
+            break;
+        const std::optional<raft::InFlight>& reply = book_.at(record.index).event.message;
+        if (record.kind == raft::EventKind::deliver && reply && reply->message->kind() == deciding.kind() &&
+            reply->message->term == deciding.term)
+            arrows.push_back({*reply});
+    }
+    return arrows;
+}
+
+void FrameMaker::addArrows(Frame& frame, Arrows which) const {
+    std::vector<FigureArrow> wanted;
+    for (const raft::InFlight& flight : frame.cluster.inFlight()) {
+        if (which == Arrows::allUnderWay || (which == Arrows::withoutHeartbeats && !isBeat(*flight.message)))
+            wanted.push_back(arrowUnderWay(flight, frame.cluster));
+    }
+    std::stable_partition(wanted.begin(), wanted.end(),
+                          [](const FigureArrow& each) { return !isBeat(*each.message.message); });
+    // When an election is decided, the votes that have counted matter more than those that come too late.
+    if (wanted.empty() || (which == Arrows::withoutHeartbeats && frame.victory.winner != 0))
+        wanted = arrowsOfLastEvent(frame.cluster);
+    // An author blocks messages only to set up what the caption describes.
+    std::erase_if(wanted, [which](const FigureArrow& each) {
+        return which == Arrows::withoutHeartbeats && each.isLost && each.message.fate != raft::LossReason::cut;
+    });
+    std::set<std::pair<raft::ServerId, raft::ServerId>> ways;
+    std::erase_if(wanted, [&ways](const FigureArrow& each) {
+        return !ways.emplace(each.message.message->from, each.message.message->to).second;
+    });
+    frame.arrows = std::move(wanted);
+    frame.losses.clear();
 }
 
 } // namespace scene

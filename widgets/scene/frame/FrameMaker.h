@@ -30,8 +30,11 @@ public:
     void addRoleChange(Frame& frame, raft::BranchId branch) const;
     /// Adds the votes, if the last event of the shown branch has decided an election.
     void addVictory(Frame& frame) const;
+    /// Makes a frame of the shown branch a figure, with at most one arrow from one server to another.
+    void addArrows(Frame& frame, Arrows which) const;
 
 private:
+    [[nodiscard]] std::vector<FigureArrow> arrowsOfLastEvent(const raft::Cluster& cluster) const;
     [[nodiscard]] Frame withPast(const raft::Cluster& cluster, raft::BranchId branch) const;
     void addPast(Frame& frame, raft::BranchId branch, const raft::EventRecord& record, double age) const;
 

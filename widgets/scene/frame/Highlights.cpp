@@ -14,10 +14,9 @@ namespace scene {
 namespace {
 
 /// A score for how informative a picture of this moment is.
-int weightOf(const raft::Timeline& timeline, raft::EventIndex events) {
-    const raft::Cluster cluster = timeline.history().stateAfter(events);
+int weightOf(const raft::Cluster& cluster) {
     const StageFacts facts = factsOf(Frame{cluster, cluster.now()});
-    int weight = raft::brokenIn(timeline, timeline.branch(), events).empty() ? 0 : 9;
+    int weight = 0;
     const auto leaders = std::count_if(cluster.hosts().begin(), cluster.hosts().end(), raft::story::leads);
     weight += 3 * static_cast<int>(std::min<std::ptrdiff_t>(2, leaders));
     const auto campaigns = [](const ServerFact& each) { return each.role == RoleFact::candidate; };
@@ -34,14 +33,19 @@ int weightOf(const raft::Timeline& timeline, raft::EventIndex events) {
 
 } // namespace
 
-raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, const std::vector<raft::EventIndex>& moments) {
+raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, raft::BranchId branch,
+                                       const std::vector<raft::EventIndex>& moments) {
+    // A sample is enough.
+    constexpr std::size_t kMostMoments = 40;
+    constexpr int kBroken = 9;
     raft::EventIndex best = 0;
     int most = -1;
-    for (const raft::EventIndex events : moments) {
-        const int weight = weightOf(timeline, events);
+    for (std::size_t i = 0; i < moments.size(); i += moments.size() / kMostMoments + 1) {
+        const int weight = weightOf(timeline.history(branch).stateAfter(moments[i])) +
+                           (raft::brokenIn(timeline, branch, moments[i]).empty() ? 0 : kBroken);
         if (weight > most) {
             most = weight;
-            best = events;
+            best = moments[i];
         }
     }
     return best;

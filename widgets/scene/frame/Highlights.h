@@ -15,7 +15,8 @@ namespace scene {
 std::string proposedTitle(const std::string& fileName, const raft::Timeline& timeline, raft::EventIndex events,
                           const Words& words);
 
-/// Of these event counts, the one at which the cluster shows the most at a glance; 0 if there are none.
-raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, const std::vector<raft::EventIndex>& moments);
+/// Of these event counts of a branch, the one at which the cluster shows the most at a glance; 0 if there are none.
+raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, raft::BranchId branch,
+                                       const std::vector<raft::EventIndex>& moments);
 
 } // namespace scene

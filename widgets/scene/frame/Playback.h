@@ -72,6 +72,7 @@ public:
         stop_ = events ? std::optional(std::pair(timeline_.version(), *events)) : std::nullopt;
     }
     [[nodiscard]] bool hasGoal() const { return goal_.has_value(); }
+    void endGoal();
 
 private:
     struct Goal {
@@ -91,7 +92,6 @@ private:
     [[nodiscard]] raft::Time least(double seconds) const;
 
     std::optional<Progress> approachGoal(double seconds, const HasTime& hasTime);
-    void endGoal();
     Progress playFreely(double seconds, const HasTime& hasTime);
 
     raft::Timeline& timeline_;

@@ -44,13 +44,6 @@ MessageShape shapeOf(const raft::Message& message) {
 }
 
 /// Whether hiding heartbeats hides this message: a heartbeat, or a reply that only confirms one.
-bool isBeat(const raft::Message& message) {
-    if (message.isHeartbeat())
-        return true;
-    const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body);
-    return reply != nullptr && reply->success && reply->matchIndex == reply->prevLogIndex;
-}
-
 Answer voteOf(const raft::ServerSet& granted, const raft::ServerSet& denied, raft::ServerId voter) {
     if (granted.contains(voter))
         return Answer::granted;
@@ -177,6 +170,12 @@ ClientFact clientFact(const raft::Cluster& cluster, const raft::Client& client) 
 }
 
 void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
+    facts.hasArrows = frame.arrows.has_value();
+    if (facts.hasArrows) {
+        for (const FigureArrow& arrow : *frame.arrows)
+            facts.messages.emplace_back(messageFact(arrow.message, arrow.message.since)).isLost = arrow.isLost;
+        return;
+    }
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
         const bool isUnseen = std::binary_search(frame.unseen.begin(), frame.unseen.end(), flight.id);
         if (!isUnseen && (!frame.options.hideHeartbeats || !isBeat(*flight.message)))
@@ -464,6 +463,13 @@ raft::ServerId shownLeader(const Frame& frame) {
         frame.selected && frame.selected->server != 0 ? frame.cluster.findHost(frame.selected->server) : nullptr;
     const bool leads = chosen != nullptr && !chosen->stopped && chosen->server.state().role == raft::Role::leader;
     return leads ? chosen->id() : frame.cluster.leader();
+}
+
+bool isBeat(const raft::Message& message) {
+    if (message.isHeartbeat())
+        return true;
+    const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body);
+    return reply != nullptr && reply->success && reply->matchIndex == reply->prevLogIndex;
 }
 
 MessageFact messageFact(const raft::InFlight& flight, raft::Time time) {

@@ -211,6 +211,8 @@ struct MessageFact {
     bool areTermsShown = true;
     /// Whether it answers a request for a vote.
     bool isVote = false;
+    /// In a figure, whether its arrow ends in a cross.
+    bool isLost = false;
 
     bool isReply() const { return shape >= MessageShape::granted; }
 
@@ -319,6 +321,8 @@ struct StageFacts {
     std::optional<JointFact> joint{};
     bool manualTimers = false;
     bool quiet = false; ///< nothing is in flight, being written to disk or due now
+    /// Whether this is a figure, whose messages are arrows from sender to receiver.
+    bool hasArrows = false;
 
     const ServerFact* find(raft::ServerId id) const;
     /// The position in `sides` of the side with this server; 0 if there are no sides.
@@ -334,6 +338,9 @@ std::vector<DefectFact> defectsIn(const raft::Cluster& cluster);
 
 /// The entries that were lost a moment ago.
 std::vector<LostFact> lostFacts(const Frame& frame);
+
+/// Whether it is a heartbeat, or a reply that only confirms one.
+bool isBeat(const raft::Message& message);
 
 /// The message as the stage shows it at `time`.
 MessageFact messageFact(const raft::InFlight& flight, raft::Time time);

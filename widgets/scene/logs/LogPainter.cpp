@@ -139,8 +139,17 @@ void LogPainter::drawLost(const raft::ServerState& server, double y) {
             drawEntry(cells_, cell, entry, {}, {});
     }
     const bool isLow = geometry_.rowStep < geometry_.fonts.term + plain_.size + 2;
-    for (ReplacedTag& tag : replacedTags(cells, plain_.size, canvas_.measure, canvas_.words)) {
-        if (isLow) {
+    std::vector<ReplacedTag> tags = replacedTags(cells, plain_.size, canvas_.measure, canvas_.words);
+    for (ReplacedTag& tag : tags) {
+        const Rect& last = cells.back().first;
+        const Rect beside{last.right() + 0.6 * plain_.size, last.center().y - tag.place.height / 2, tag.place.width,
+                          tag.place.height};
+        // Between close rows it would lie on the entries above, so it goes behind the end of the log if it can.
+        if (!isLow && geometry_.rowGap() < 0.8 * plain_.size && tags.size() == 1 &&
+            cells.back().second.index >= server.persistent.log.lastIndex() &&
+            beside.right() <= geometry_.cells.right()) {
+            tag.place = beside;
+        } else if (isLow) {
             tag.place.height = std::max(2.0, geometry_.rowGap() - 1);
             tag.place.y = y - tag.place.height;
         }

@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <array>
 #include <numbers>
+#include <set>
 #include <variant>
 
 // A table of samples in four groups, set in as many columns as fit.
@@ -44,6 +45,9 @@ public:
     using Draw = void (Samples::*)(const Rect&) const;
     /// What a sample shows: a message, an entry, a condition, or what a function draws.
     using Sample = std::variant<MessageShape, EntryState, Badge, Draw>;
+
+    void take(LegendExample example) { example_ = std::move(example); }
+    [[nodiscard]] const LegendExample& example() const { return example_; }
 
     void draw(const Rect& place, const Sample& sample) const {
         std::visit([&](const auto& each) { show(place, each); }, sample);
@@ -84,9 +88,12 @@ public:
                              sketch_.theme().ink);
     }
 
-    void snapshot(const Rect& place) const { drawSnapshot(sketch_, cellIn(place), {12, 1}, cellFonts(), words_); }
+    void snapshot(const Rect& place) const {
+        drawSnapshot(sketch_, cellIn(place), {isForFigure_ ? example_.number : 12, isForFigure_ ? example_.term : 1},
+                     cellFonts(), words_);
+    }
     void configuration(const Rect& place) const {
-        drawEntry(sketch_, cellIn(place), {1, 2, EntryState::uncommitted, true}, {}, cellFonts());
+        drawEntry(sketch_, cellIn(place), {1, example_.term, EntryState::uncommitted, true}, {}, cellFonts());
     }
     void progress(const Rect& place) const {
         const Point middle = place.center();
@@ -141,12 +148,12 @@ public:
     void now(const Rect& place) const { strip(place, {}, {}, 50); }
 
 private:
-    static ServerFact withRole(RoleFact role, TimerKind timer, const char* name = "S1") {
+    ServerFact withRole(RoleFact role, TimerKind timer, const char* name = "S1") const {
         ServerFact fact;
         fact.id = 1;
         fact.name = name;
         fact.role = role;
-        fact.term = 2;
+        fact.term = example_.term;
         fact.timer = timer;
         fact.timerLeft = 0.65;
         return fact;
@@ -179,21 +186,23 @@ private:
     void show(const Rect& place, MessageShape shape, bool isVote = false) const {
         MessageFact fact;
         fact.shape = shape;
-        fact.term = 2;
+        fact.term = example_.term;
         fact.isVote = isVote;
         if (shape == MessageShape::appendEntries)
-            fact.entries = {1, 2};
+            fact.entries = example_.entries;
         drawMessage(sketch_, fact, {place.center(), 0, 30 * unit_, kSmallestText * unit_});
     }
     Rect cellIn(const Rect& place) const { return around(place.center(), 74 * unit_, 37 * unit_); }
     [[nodiscard]] CellFonts cellFonts() const { return {16 * unit_, kSmallestText * unit_}; }
     void show(const Rect& place, EntryState state) const {
         if (state != EntryState::lost)
-            return drawEntry(sketch_, cellIn(place), {3, 2, state}, "z=9", cellFonts());
+            return drawEntry(sketch_, cellIn(place), {3, example_.term, state}, example_.command, cellFonts());
         const Rect cell = cellIn(place).moved({0, 6 * unit_});
         const double font = cellFonts().command;
-        drawEntry(sketch_, cell, {3, 3}, "z=4", cellFonts());
-        drawTag(sketch_, replacedTags({{cell, {3, 2, state}}}, font, sketch_.measure(), words_).front(), font);
+        drawEntry(sketch_, cell, {3, isForFigure_ ? example_.term : 3}, isForFigure_ ? example_.command : "z=4",
+                  cellFonts());
+        const EntryFact former{3, isForFigure_ ? example_.number : 2, state};
+        drawTag(sketch_, replacedTags({{cell, former}}, font, sketch_.measure(), words_).front(), font);
     }
     void show(const Rect& place, const Badge& badge) const {
         const double font = badge.text.empty() ? 0 : 13 * unit_;
@@ -227,6 +236,7 @@ private:
     const Words& words_;
     double unit_;
     bool isForFigure_;
+    LegendExample example_;
 };
 
 struct Item {
@@ -235,7 +245,7 @@ struct Item {
     const char* words;
     /// The height of the sample at a text scale of 1.
     double height = kSampleHeight;
-    /// Replaces `words` below a figure; can be null.
+    /// Replaces `words` below a figure; can be null. "%1" is the number of its example.
     const char* inFigure = nullptr;
 };
 
@@ -272,12 +282,14 @@ const std::vector<Group> kSamples{
       {MessageShape::denied, QT_TRANSLATE_NOOP("text", "No"), QT_TRANSLATE_NOOP("text", "a refusal")},
       {MessageShape::installSnapshot, QT_TRANSLATE_NOOP("text", "Snapshot"),
        QT_TRANSLATE_NOOP("text", "for a server that is too far behind")},
-      {&Samples::lostMessage, QT_TRANSLATE_NOOP("text", "Lost"), QT_TRANSLATE_NOOP("text", "where it was lost")},
+      {&Samples::lostMessage, QT_TRANSLATE_NOOP("text", "Lost"), QT_TRANSLATE_NOOP("text", "where it was lost"),
+       kSampleHeight, QT_TRANSLATE_NOOP("text", "this message does not arrive")},
       {&Samples::several, QT_TRANSLATE_NOOP("text", "Several"),
        QT_TRANSLATE_NOOP("text", "on the same path, drawn as one")}}},
     {QT_TRANSLATE_NOOP("text", "Log entries"),
      {{EntryState::uncommitted, QT_TRANSLATE_NOOP("text", "Not committed"),
-       QT_TRANSLATE_NOOP("text", "term 2, command z=9; it may still be lost")},
+       QT_TRANSLATE_NOOP("text", "term 2, command z=9; it may still be lost"), kSampleHeight,
+       QT_TRANSLATE_NOOP("text", "it may still be lost; the number is its term")},
       {EntryState::committed, QT_TRANSLATE_NOOP("text", "Committed"),
        QT_TRANSLATE_NOOP("text", "this server does not know it yet"), kSampleHeight,
        QT_TRANSLATE_NOOP("text", "this server has not heard so, or forgot it in a crash")},
@@ -286,9 +298,11 @@ const std::vector<Group> kSamples{
       {EntryState::applied, QT_TRANSLATE_NOOP("text", "Applied"),
        QT_TRANSLATE_NOOP("text", "carried out by this server")},
       {EntryState::lost, QT_TRANSLATE_NOOP("text", "Replaced"),
-       QT_TRANSLATE_NOOP("text", "an entry of term 2 stood here before"), 48},
+       QT_TRANSLATE_NOOP("text", "an entry of term 2 stood here before"), 48,
+       QT_TRANSLATE_NOOP("text", "an entry of term %1 stood here before")},
       {&Samples::snapshot, QT_TRANSLATE_NOOP("text", "Snapshot"),
-       QT_TRANSLATE_NOOP("text", "all up to index 12, in one block")},
+       QT_TRANSLATE_NOOP("text", "all up to index 12, in one block"), kSampleHeight,
+       QT_TRANSLATE_NOOP("text", "all up to index %1, in one block")},
       {&Samples::configuration, QT_TRANSLATE_NOOP("text", "Configuration"),
        QT_TRANSLATE_NOOP("text", "who votes from here on")},
       {&Samples::progress, "nextIndex, matchIndex",
@@ -356,7 +370,9 @@ public:
         double top = 0;
         double bottom = marks.empty() ? 0 : 8;
         std::size_t count = 0;
-        for (const auto& [group, item] : marks) {
+        for (const auto& [position, example] : marks) {
+            const auto [group, item] = position;
+            samples_.take(example);
             const std::size_t column = count++ % columns;
             top = column == 0 ? bottom : top;
             Item small = kSamples[group].items[item];
@@ -411,10 +427,13 @@ private:
         return (&group == &kSamples.front() ? kWideSample : kNarrowSample) * unit_;
     }
 
+    [[nodiscard]] std::string wordsOf(const Item& item) const {
+        return canvas_.words.say({item.words, {raft::number(samples_.example().number)}});
+    }
+
     double heightOf(double sample, const Item& item, double width) const {
         const double room = width - sample - 2 * kSampleGap * unit_;
-        const auto lines =
-            wrapped(canvas_.measure, canvas_.words.say(item.words), {13 * unit_, Weight::regular}, room, 4);
+        const auto lines = wrapped(canvas_.measure, wordsOf(item), {13 * unit_, Weight::regular}, room, 4);
         return std::max(item.height * unit_, (18 + 17 * static_cast<double>(lines.size())) * unit_) + 8 * unit_;
     }
 
@@ -439,8 +458,7 @@ private:
         const double height = heightOf(sample, item, width);
         samples_.draw({corner.x, y, sample, height}, item.sample);
         const Font plain{13 * unit_, Weight::regular};
-        const auto lines =
-            wrapped(canvas_.measure, canvas_.words.say(item.words), plain, width - sample - 2 * kSampleGap * unit_, 4);
+        const auto lines = wrapped(canvas_.measure, wordsOf(item), plain, width - sample - 2 * kSampleGap * unit_, 4);
         const double baseline = y + height / 2 - 8.5 * unit_ * static_cast<double>(lines.size()) + 4 * unit_;
         sketch_.text({left, baseline}, canvas_.words.say(item.name), {13.5 * unit_, Weight::bold}, canvas_.theme.ink);
         sketch_.lines({left, baseline}, lines, plain, canvas_.theme.soft, 17 * unit_, 17 * unit_);
@@ -529,8 +547,30 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const raft::Cluster
     return samples;
 }
 
-LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster) {
-    const StageFacts facts = factsOf(Frame{cluster, cluster.now()});
+static LegendExample exampleOf(const Id& id, const raft::Cluster& cluster, const StageFacts& facts) {
+    for (const MessageFact& message : facts.messages) {
+        if (id == messageId(message.id))
+            return {message.term, {}, message.entries};
+    }
+    const ServerFact* server = facts.find(id.server);
+    if (!server)
+        return {};
+    if (id.subject == Subject::snapshot)
+        return {server->snapshotTerm, {}, {}, server->snapshotIndex};
+    LegendExample example{server->term, {}};
+    const raft::Log& log = cluster.server(id.server).persistent.log;
+    if ((id.subject == Subject::entry || id.subject == Subject::lostEntry) && log.has(id.number))
+        example = {log.at(id.number).term, shortCommand(log.at(id.number))};
+    for (const LostFact& lost : facts.lost) {
+        if (lost.server == id.server && lost.lost.entry.index == id.number)
+            example.number = lost.lost.entry.term;
+    }
+    return example;
+}
+
+LegendMarks marksIn(const Picture& picture, const Frame& frame) {
+    const raft::Cluster& cluster = frame.cluster;
+    const StageFacts facts = factsOf(frame);
     std::set<Id> things;
     std::size_t serverTexts = 0;
     for (const Layer& layer : picture.layers) {
@@ -561,7 +601,8 @@ LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster) {
                     return std::visit(isAlike, item.sample, sample);
                 });
                 if (found != items.end())
-                    marks.emplace(group, static_cast<std::size_t>(found - items.begin()));
+                    marks.try_emplace({group, static_cast<std::size_t>(found - items.begin())},
+                                      exampleOf(id, cluster, facts));
             }
         }
     }

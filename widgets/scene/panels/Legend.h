@@ -5,7 +5,7 @@
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/Stage.h"
 
-#include <set>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -26,11 +26,21 @@ Picture legend(const std::vector<KeyHint>& keys, double textScale, const Canvas&
 /// out lines that do not fit into `place`, unless its height is 0.
 double drawKeys(Sketch& sketch, const std::vector<KeyHint>& keys, const Rect& place, double font);
 
-/// Items of the legend, by their group and their place in it.
-using LegendMarks = std::set<std::pair<std::size_t, std::size_t>>;
+/// What a sample shows. Below a figure, it is taken from the figure.
+struct LegendExample {
+    raft::Term term = 2;
+    std::string command = "z=9";
+    /// The terms of the entries in a message.
+    std::vector<raft::Term> entries{1, 2};
+    /// The term of a replaced entry, or the last index of a snapshot.
+    std::uint64_t number = 0;
+};
 
-/// The marks in a picture of this cluster's stage or logs. Roles are not among them.
-LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster);
+/// Items of the legend, by their group and their place in it.
+using LegendMarks = std::map<std::pair<std::size_t, std::size_t>, LegendExample>;
+
+/// The marks in a picture of this frame's stage or logs.
+LegendMarks marksIn(const Picture& picture, const Frame& frame);
 
 /// Only these items, as wide as the canvas and as high as they need.
 Picture legendOf(const LegendMarks& marks, const Canvas& canvas);

@@ -132,6 +132,8 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     said_ = said;
     state_ = state;
     leaveOut(*frame_);
+    if (state.arrows)
+        frames_.addArrows(*frame_, *state.arrows);
     commands_ = mentionedCommands(look);
     const SheetNeeds needs = look.slide ? SheetNeeds() : this->needs(look, *frame_);
     look.size = roomFor(look, needs);
@@ -268,6 +270,8 @@ MentionedCommands SheetMaker::mentionedCommands(const SheetLook& look) {
         texts += bookmark->caption + "\n";
     if (!state_.isPlaying && !said_.text && !look.slide && look.parts.count(Part::sentence) != 0)
         texts += narration(false).sentence;
+    if (state_.isStill && said_.text)
+        texts += said_.text->main;
     return MentionedCommands(texts);
 }
 

@@ -68,6 +68,8 @@ struct SheetState {
     std::optional<double> speed{};
     /// How far the reader has scrolled the logs from where they are by themselves.
     Point logsMoved{};
+    /// Which messages are drawn as arrows, if the picture is a figure.
+    std::optional<Arrows> arrows{};
 };
 
 /// Reads a run for all parts of a sheet.
@@ -91,6 +93,8 @@ public:
     /// Call it when bookmarks change.
     void changeBookmarks() { captions_.clear(); }
 
+    /// What the last sheet shows.
+    [[nodiscard]] const Frame& frame() const { return *frame_; }
     /// The layout of a stage of this size, for the last sheet.
     [[nodiscard]] StageLayout layout(Size size) const;
     /// A machine-readable name for an object on the last sheet: "server-S1", or the name of a part.

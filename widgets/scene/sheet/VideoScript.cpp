@@ -37,6 +37,8 @@ constexpr double kFourHours = 14'400;
 constexpr double kShortestMove = 1.2;
 constexpr double kLongestMove = 8;
 constexpr double kBeginning = 0.6;
+/// A step is left out rather than giving the others less than this for their messages.
+constexpr double kBriefMove = 2.2;
 
 /// With at most this many changes before the next caption, that caption is enough.
 constexpr std::size_t kSoon = 3;
@@ -65,7 +67,7 @@ struct News {
 struct Beat {
     raft::EventIndex events = 0;
     SheetText text;
-    /// Where there is no time for all texts, the one with the lowest number goes first. 0 for those that always stay.
+    /// As in `ScriptStep`.
     std::size_t rank = 0;
     /// The seconds for which the picture stands still.
     double still = 0;
@@ -103,20 +105,12 @@ public:
             if (!each->caption.empty() && each->events >= plan_.from && each->events <= plan_.to)
                 captions_.push_back(each);
         }
-        steps_ = raft::storyOf(timeline_, timeline_.branch(), plan_.from, plan_.to, goesOn_);
-        if (captions_.empty())
-            steps_ = raft::folded(std::move(steps_), history_.end());
-        begin_ = beginning();
-        if (!findNews())
+        if (!(fillsGaps() ? addCaptionsAndGaps() : addPlannedSteps()))
             return {};
-        end_ =
-            std::max({begin_, news_.empty() ? 0 : news_.back().event + 1,
-                      captions_.empty() ? (steps_.empty() ? 0 : steps_.back().event + 1) : captions_.back()->events});
-        showsTimers_ = isAboutElections();
-        addTexts();
-        addEnd();
         findEnds();
         giveTimes();
+        for (const Beat& beat : beats_)
+            script_.steps.push_back({beat.events, beat.text});
         script_.from = begin_;
         script_.to = end_;
         if (length() * plan_.rate > static_cast<double>(kLongestVideo))
@@ -127,8 +121,48 @@ public:
     }
 
 private:
+    [[nodiscard]] bool fillsGaps() const { return plan_.adds == ScriptAdds::whatCaptionsOmit; }
+
+    /// False if it was cancelled.
+    bool addCaptionsAndGaps() {
+        steps_ = raft::storyOf(timeline_, timeline_.branch(), plan_.from, plan_.to, goesOn_);
+        begin_ = beginning();
+        if (!findNews())
+            return false;
+        end_ = std::max(
+            {begin_, news_.empty() ? 0 : news_.back().event + 1, captions_.empty() ? 0 : captions_.back()->events});
+        addTexts();
+        addEnd();
+        return true;
+    }
+
+    bool addPlannedSteps() {
+        for (const ScriptStep& step : plan_.steps)
+            beats_.push_back({step.events, step.text, step.rank == 0 ? 0 : step.rank + 1});
+        showsTimers_ = isAboutElections();
+        begin_ = beats_.empty() ? plan_.from : beats_.front().events;
+        if (plan_.adds == ScriptAdds::opening)
+            addOpening();
+        if (beats_.empty())
+            beats_.push_back({begin_, {plan_.title}});
+        end_ = beats_.back().events;
+        return findNews();
+    }
+
+    /// Begins with the leader under which the first step happens, or before an election that is the subject.
+    void addOpening() {
+        const auto election = history_.previous(begin_, {raft::mark::kLeader});
+        const raft::EventIndex opening =
+            plan_.beginsThere || showsTimers_ || !election ? plan_.from : std::max(plan_.from, *election + 1);
+        const raft::Text standing = raft::story::standingOf(history_.stateAfter(opening));
+        if (standing.empty() || (opening == begin_ && !beats_.empty()))
+            return;
+        begin_ = opening;
+        beats_.insert(beats_.begin(), {begin_, {words_.say(standing)}, plan_.beginsThere || showsTimers_ ? 0U : 1U});
+    }
+
     // ---- Events.
-    /// Where the video begins: with a leader already elected, unless that election is told.
+    /// Where the video of a captioned run begins: with a leader already elected, unless that election is told.
     [[nodiscard]] raft::EventIndex beginning() const {
         if (plan_.beginsThere || history_.stateAfter(plan_.from).leader() != 0)
             return plan_.from;
@@ -154,8 +188,7 @@ private:
             const raft::EventRecord record = history_.record(event);
             const auto looks = [&] {
                 const raft::Host* host = record.server == 0 ? nullptr : cursor.cluster().findHost(record.server);
-                return host == nullptr ? std::nullopt
-                                       : std::optional(looksOf(*host, captions_.empty() && plan_.namesAll));
+                return host == nullptr ? std::nullopt : std::optional(looksOf(*host, !fillsGaps()));
             };
             const auto before = looks();
             cursor.seek(timeline_.branch(), event + 1);
@@ -197,11 +230,11 @@ private:
         return (history_.record(event).marks & raft::mark::kElection) != 0;
     }
     [[nodiscard]] bool isAboutElections() const {
-        const auto elections = std::count_if(steps_.begin(), steps_.end(),
-                                             [this](const raft::StoryStep& each) { return isElection(each.event); });
-        const auto isCommand = [](const raft::StoryStep& each) { return !each.commands.empty(); };
-        return captions_.empty() && plan_.namesAll && elections > 0 && elections <= kMostElections &&
-               std::none_of(steps_.begin(), steps_.end(), isCommand);
+        const auto elections = std::count_if(beats_.begin(), beats_.end(), [this](const Beat& each) {
+            return each.events > 0 && isElection(each.events - 1);
+        });
+        const auto command = history_.previous(plan_.to, {raft::mark::kClient});
+        return elections > 0 && elections <= kMostElections && (!command || *command < plan_.from);
     }
 
     /// Between an author's captions, the story only says what would otherwise happen without a word.
@@ -227,8 +260,7 @@ private:
 
     void addTexts() {
         std::erase_if(steps_, [this](const raft::StoryStep& each) { return each.event + 1 < begin_; });
-        if (!captions_.empty())
-            keepWhatCaptionsOmit();
+        keepWhatCaptionsOmit();
         const bool keepsAll = plan_.namesAll && steps_.size() <= raft::mostProposedSteps(history_.end());
         // More than these would not fit even if nothing moved.
         if (!keepsAll && !plan_.speed)
@@ -405,20 +437,21 @@ private:
         prepare();
         if (plan_.speed)
             return;
-        // Half as long as the texts take is left for the messages between them; in an election, just as long.
+        // Half as long as the texts take is left for the messages between them.
         double texts = opening_;
         for (const Beat& beat : beats_)
             texts += beat.rank == 0 ? readingTimeOf(beat.text) : 0;
-        const double longest = std::max(plan_.longest, plan_.namesAll ? (showsTimers_ ? 2 : 1.5) * texts : 0);
+        const double longest = std::max(plan_.longest, plan_.namesAll ? 1.5 * texts : 0);
         // Texts that are not the author's are dropped first.
-        for (auto least = lightest(); length() > longest && least != beats_.end(); least = lightest()) {
+        for (auto least = lightest(); least != beats_.end() && beats_.size() > 1 && neededLength() > longest;
+             least = lightest())
             beats_.erase(least);
-            prepare();
-        }
+        prepare();
         if (length() > longest) {
             reach(longest, -kFastMessages, -usualSpeed(), [this](double speed) { setMoves(-speed); });
             if (length() > longest)
-                reach(longest, kShortestMove, kLongestMove, [this](double most) { setMoves(speed_, most); });
+                reach(longest, fillsGaps() ? kShortestMove : kBriefMove, kLongestMove,
+                      [this](double most) { setMoves(speed_, most); });
             if (length() > longest)
                 reach(longest, -1, -usualOverlap(), [this](double share) { setStills(-share); });
         } else if (length() < plan_.shortest) {
@@ -426,6 +459,15 @@ private:
             if (const double missing = plan_.shortest - length(); missing > 0)
                 reach(plan_.shortest, 1, 1 + missing, [this](double times) { setStills(usualOverlap(), times); });
         }
+    }
+    /// The seconds that the present texts need. A step is worth some haste; what only fills a gap is not.
+    double neededLength() {
+        prepare();
+        if (!fillsGaps()) {
+            setMoves(kFastMessages, kBriefMove);
+            setStills(1);
+        }
+        return length();
     }
     std::vector<Beat>::iterator lightest() {
         auto found = beats_.end();

@@ -16,6 +16,21 @@
 /// stays long enough to read.
 namespace scene {
 
+/// A text, and the moment that it describes.
+struct ScriptStep {
+    raft::EventIndex events = 0;
+    SheetText text{};
+    /// Where there is no time for all texts, the one with the lowest number goes first. 0 for those that always stay.
+    std::size_t rank = 0;
+};
+
+/// What a video says besides the steps of its plan.
+enum class ScriptAdds : std::uint8_t {
+    nothing,
+    opening,          ///< how things stand before the first step
+    whatCaptionsOmit, ///< the run's captions, the story where they leave a gap, and how things stand in the end
+};
+
 struct ScriptPlan {
     /// The event counts at its beginning and end, on the current branch.
     raft::EventIndex from = 0;
@@ -34,8 +49,11 @@ struct ScriptPlan {
     double longest = 40;
     /// Logical seconds per second of video.
     std::optional<double> speed{};
-    /// Whether it takes the time for every step, even beyond `longest`.
+    /// Whether it takes the time for all that the captions omit, even beyond `longest`.
     bool namesAll = false;
+    /// In the order of their moments.
+    std::vector<ScriptStep> steps{};
+    ScriptAdds adds = ScriptAdds::whatCaptionsOmit;
 };
 
 /// Another branch that a video goes on to show. The fields are those of `VideoScript`.
@@ -61,6 +79,8 @@ struct VideoScript {
     /// For the steps of a lesson: what they need, and how each text changes the stage.
     std::optional<SlideNeeds> needs{};
     std::vector<LessonView> views{};
+    /// What it tells of its first branch.
+    std::vector<ScriptStep> steps{};
 };
 
 /// The script of a run's video. It is longer than planned if its texts need more time. Moves the current moment of the

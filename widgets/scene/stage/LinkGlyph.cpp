@@ -194,7 +194,7 @@ void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layou
             }
         }
     }
-    if (layout.rows)
+    if (layout.rows && !facts.hasArrows)
         drawBusyLanes(sketch, facts, layout);
 }
 

@@ -8,6 +8,7 @@
 #include "widgets/scene/stage/Lanes.h"
 #include "widgets/scene/stage/LinkGlyph.h"
 #include "widgets/scene/stage/MajorityRings.h"
+#include "widgets/scene/stage/MessageArrows.h"
 #include "widgets/scene/stage/MessagePlaces.h"
 #include "widgets/scene/stage/Roles.h"
 #include "widgets/scene/stage/Rows.h"
@@ -51,7 +52,9 @@ public:
                 {facts_.servers[i], layout_.seats[i], layout_, canvas.words, &labels_, !frame.options.showsData});
         if (surroundings.isStill)
             taken_ = placesOfEntries();
-        drawn_ = placeMessages(facts_.messages, layout_, taken_);
+        arrows_ = arrowsOf(facts_, layout_);
+        drawn_ = facts_.hasArrows ? placeOnArrows(arrows_, layout_, taken_)
+                                  : placeMessages(facts_.messages, layout_, taken_);
     }
 
     Picture picture() const {
@@ -144,6 +147,7 @@ private:
             drawOwnRoutes(sketch);
             drawMajorityRings(sketch, facts_, layout_, canvas_.words);
         }
+        drawArrows(sketch, arrows_, layout_);
         sketch.show(wantedLineId());
         for (const std::vector<Point>& line : wantedLines_) {
             const double width = std::max(4.0, layout_.sizes.scaled(6));
@@ -162,7 +166,7 @@ private:
     void drawOwnRoutes(Sketch& sketch) const {
         for (const DrawnMessage& drawn : drawn_) {
             const bool hasOwn = drawn.fact->isClients || (isStill_ && drawn.fact->isReply());
-            if (!hasOwn || !drawsPlainLinks(facts_))
+            if (!hasOwn || facts_.hasArrows || !drawsPlainLinks(facts_))
                 continue;
             sketch.show({});
             drawRoute(sketch, drawn.route,
@@ -470,6 +474,7 @@ private:
     std::vector<ServerGlyph> glyphs_;
     /// Places that no message may cover.
     std::vector<Rect> taken_;
+    std::vector<DrawnArrow> arrows_;
     std::vector<DrawnMessage> drawn_;
 };
 

@@ -8,6 +8,7 @@
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/MajorityRings.h"
+#include "widgets/scene/stage/MessageArrows.h"
 #include "widgets/scene/stage/MessageCard.h"
 #include "widgets/scene/stage/MessageKey.h"
 #include "widgets/scene/stage/ServerGlyph.h"
@@ -67,6 +68,8 @@ public:
         }
         if (const auto rings = majorityRingsPlace(facts_, layout_, canvas_.measure, canvas_.words))
             taken_.push_back(rings->whole);
+        for (const Rect& place : placesAlong(arrowsOf(facts_, layout_), layout_))
+            taken_.push_back(place);
         // A lesson can pause just as a request is leaving its client.
         for (const ClientSeat& client : layout_.clients) {
             const double reach = layout_.sizes.glyph * 0.75;

@@ -34,6 +34,10 @@ static const raft::Message* messageOf(const Frame& frame, std::uint64_t id) {
         if (flight.id == id)
             return &*flight.message;
     }
+    for (std::size_t i = 0; frame.arrows && i < frame.arrows->size(); ++i) {
+        if (const raft::InFlight& flight = (*frame.arrows)[i].message; flight.id == id)
+            return &*flight.message;
+    }
     const auto lost = std::find_if(frame.losses.begin(), frame.losses.end(),
                                    [id](const Loss& loss) { return loss.message.id == id; });
     return lost == frame.losses.end() ? nullptr : &*lost->message.message;

@@ -168,6 +168,18 @@ class InBothBrowsers(Phone):
     def search(self, words):
         self.js(f"Object.assign(document.getElementById('search'), {{ value: {json.dumps(words)} }}).dispatchEvent(new Event('input'))")
 
+    def test_the_page_opens_on_a_running_cluster_whose_servers_have_cards(self):
+        self.open("")
+        self.phone.until("raftarium.state().servers.some(each => each.role === 'leader')")
+        self.assertEqual(len(self.js("raftarium.state().servers")), 3)
+        self.assertEqual(self.js(UNFIT), [])
+        self.tap("S2, ")
+        self.assertIn("S2", self.text("#menu .facts"))
+        self.tap("Stop")
+        self.assertTrue(self.js("raftarium.state().servers[1].stopped"))
+        self.tap("Start again with one more")
+        self.assertEqual(len(self.js("raftarium.state().servers")), 4)
+
     def test_the_paper_leads_from_a_section_to_its_runs_and_back(self):
         self.open(size=(390, 664))
         self.tap("The paper")

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/Duration.h"
+#include "widgets/text/Duration.h"
 
 #include <array>
 

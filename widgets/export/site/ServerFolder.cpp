@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/export/ServerFolder.h"
+#include "widgets/export/site/ServerFolder.h"
 
 #include "raftcore/files/lessons/LessonFile.h"
 #include "widgets/export/PageFile.h"

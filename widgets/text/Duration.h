@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-/// Durations on the command line.
+/// Durations as the options of commands and exports write them.
 namespace raftarium {
 
 /// The accepted ways to write a duration.

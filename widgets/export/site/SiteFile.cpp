@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/export/SiteFile.h"
+#include "widgets/export/site/SiteFile.h"
 
 #include "raftcore/files/PlainText.h"
 #include "raftcore/files/lessons/LessonFile.h"
@@ -9,7 +9,7 @@
 #include "widgets/export/BrowserProgram.h"
 #include "widgets/export/PageFile.h"
 #include "widgets/export/PageWords.h"
-#include "widgets/export/ServerFolder.h"
+#include "widgets/export/site/ServerFolder.h"
 #include "widgets/scene/words/OrderWords.h"
 #include "widgets/shipped/Chapters.h"
 #include "widgets/shipped/Shipped.h"

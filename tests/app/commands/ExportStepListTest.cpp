@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/export/dialog/ExportStepList.h"
+#include "app/cli/CommandLine.h"
+#include "tests/Needs.h"
+#include "tests/app/commands/ExportingFixture.h"
+#include "widgets/export/Export.h"
+
+#include <QPlainTextEdit>
+
+// The list of steps in the export dialog.
+
+namespace raftarium {
+
+class EditingSteps : public ExportingTest {
+protected:
+    /// A leader, its crash, and another leader.
+    void actScene() {
+        electLeader();
+        const raft::ServerId first = cluster().leader();
+        chooseFromStage(scene::serverId(first), {qPrintable(QString("Stop S%1").arg(first))});
+        session().seek(session().events() + 150);
+    }
+    void openSteps(ExportPurpose purpose) {
+        dialog_ = openDialog("a.html");
+        choosePurpose(*dialog_, purpose);
+        list_ = dialog_->findChild<ExportStepList*>();
+        waitForPreview();
+    }
+    void waitForPreview() const {
+        ASSERT_TRUE(tests::eventually([this] { return dialog_->findChild<ExportPreview*>()->isExact(); }));
+    }
+    void close() {
+        QTest::keyClick(dialog_, Qt::Key_Escape);
+        ASSERT_TRUE(tests::eventually([this] { return !dialog_; }));
+        activate();
+    }
+    [[nodiscard]] QStringList ticked() const {
+        QStringList all;
+        for (int row = 0; row < list_->count(); ++row) {
+            if (list_->item(row)->checkState() == Qt::Checked)
+                all += list_->item(row)->text();
+        }
+        return all;
+    }
+    void select(int row) const {
+        list_->setFocus();
+        QTest::mouseClick(list_->viewport(), Qt::LeftButton, {}, list_->visualItemRect(list_->item(row)).center());
+    }
+    void toggle(int row) const {
+        select(row);
+        QTest::keyClick(list_, Qt::Key_Space);
+        waitForPreview();
+    }
+    void reword(int row, const char* text) const {
+        select(row);
+        QTest::keyClick(list_, Qt::Key_Return);
+        auto* editor = list_->findChildren<QPlainTextEdit*>().constLast();
+        QTest::keyClick(editor, Qt::Key_Delete);
+        QTest::keyClicks(editor, text);
+        QTest::keyClick(editor, Qt::Key_Return);
+        waitForPreview();
+    }
+    [[nodiscard]] QString previewed() const {
+        QStringList lines;
+        for (const scene::Layer& layer :
+             dialog_->findChild<ExportPreview*>()->sheet().find(scene::Part::sentence)->picture.layers) {
+            for (const scene::Primitive& each : layer.primitives) {
+                if (const auto* text = std::get_if<scene::Text>(&each.shape))
+                    lines += QString::fromStdString(text->text);
+            }
+        }
+        return lines.join(' ').simplified();
+    }
+
+    QPointer<QDialog> dialog_;
+    ExportStepList* list_ = nullptr;
+};
+
+TEST_F(EditingSteps, ThePreviewFollowsTheSelection) {
+    SKIP_WITHOUT("ffmpeg");
+    actScene();
+    for (const ExportPurpose purpose : {ExportPurpose::slides, ExportPurpose::readme, ExportPurpose::handout}) {
+        openSteps(purpose);
+        for (const int row : {list_->count() - 1, 1}) {
+            select(row);
+            EXPECT_EQ(previewed().toStdString(), list_->item(row)->text().simplified().toStdString());
+        }
+        close();
+    }
+}
+
+TEST_F(EditingSteps, EditsAreSavedAndTheCommandLineMakesTheSameFile) {
+    SKIP_WITHOUT("ffmpeg");
+    actScene();
+    openSteps(ExportPurpose::video);
+    QTest::keyClick(dialog_->findChild<QComboBox*>("format"), Qt::Key_End);
+    waitForPreview();
+    QStringList expected = ticked();
+    toggle(2);
+    reword(1, "Down it goes");
+    const QString dropped = expected.takeAt(2);
+    expected[1] = "Down it goes";
+    EXPECT_EQ(ticked(), expected);
+    pressExport(*dialog_);
+    ASSERT_TRUE(tests::eventually([this] { return !dialog_; }));
+    activate();
+    key(Qt::Key_S, Qt::ControlModifier);
+    fillIn(path("run.raft"));
+
+    const auto command = parseCommandLine({"export", path("run.raft"), "-o", path("b.vtt")});
+    const auto& said = std::get<ExportArguments>(command.value());
+    ASSERT_TRUE(exportTo(*loadScenario(said.settings.source), said.settings, said.path, [](double) { return true; }));
+    EXPECT_EQ(content("a.vtt").toStdString(), content("b.vtt").toStdString());
+    EXPECT_TRUE(content("b.vtt").contains("Down it goes") && !content("b.vtt").contains(dropped.left(30).toUtf8()));
+}
+
+TEST_F(EditingSteps, UndoAndAnEmptyTextBringTheProposalBack) {
+    actScene();
+    openSteps(ExportPurpose::slides);
+    const QStringList proposed = ticked();
+    reword(0, "Mine");
+    reword(0, "");
+    toggle(1);
+    EXPECT_EQ(ticked().size(), proposed.size() - 1);
+    close();
+    key(Qt::Key_Z, Qt::ControlModifier);
+
+    openSteps(ExportPurpose::slides);
+    EXPECT_EQ(ticked(), proposed);
+}
+
+TEST_F(EditingSteps, AFirstCaptionAddsToTheProposedSteps) {
+    actScene();
+    openSteps(ExportPurpose::slides);
+    const QStringList proposed = ticked();
+    close();
+    session().seek(0);
+    session().setBookmark("Look");
+
+    openSteps(ExportPurpose::slides);
+    EXPECT_EQ(ticked(), QStringList("Look") + proposed);
+}
+
+TEST_F(EditingSteps, AProposalIsNotRememberedAsAChoice) {
+    actScene();
+    key(Qt::Key_Left);
+    openSteps(ExportPurpose::paper);
+    EXPECT_FALSE(list_->isVisible()) << "a picture of this moment";
+    pressExport(*dialog_);
+    ASSERT_TRUE(tests::eventually([this] { return !dialog_; }));
+    session().seek(session().shown());
+
+    openSteps(ExportPurpose::paper);
+    EXPECT_EQ(dialog_->findChild<QComboBox*>("each")->currentText(), "The steps in one figure");
+}
+
+} // namespace raftarium

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/export/ExportSteps.h"
+#include "raftcore/files/ScenarioFile.h"
+#include "tests/Sizes.h"
+#include "tests/widgets/export/RandomScene.h"
+#include "widgets/export/ExportOptions.h"
+#include "widgets/export/FigureSheet.h"
+#include "widgets/export/PageFile.h"
+#include "widgets/export/VideoPlanning.h"
+#include "widgets/export/dialog/ExportPresets.h"
+#include "widgets/shipped/Shipped.h"
+
+#include <gtest/gtest.h>
+
+// The one list of steps that all exports of a run use.
+
+namespace raftarium {
+
+class StepsOfExports : public testing::Test {
+protected:
+    using Texts = std::vector<std::string>;
+
+    static bool always(double /*share*/) { return true; }
+
+    static raft::Scenario staleLeader() {
+        return raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 5, "seed": 7},
+            "actions": [{"do": "timeout", "server": 2}, {"at": 300, "do": "partition", "groups": [[1, 2], [3, 4, 5]]},
+                        {"at": 320, "do": "submit", "server": 2, "command": "set x 2"},
+                        {"at": 1500, "do": "submit", "server": "leader", "command": "set x 3"}, {"at": 2000, "do": "healAll"}],
+            "ends": {"main": 700}})")
+            .value();
+    }
+
+    void open(raft::Scenario scenario) {
+        run_ = std::move(scenario);
+        source_ = ExportSource::make(run_, settings_, always).value();
+    }
+    ExportedSteps steps(StepsFor use = StepsFor::slides) { return exportedSteps(*source_, always, use).value(); }
+    Texts texts(StepsFor use = StepsFor::slides) {
+        Texts all;
+        for (const ExportedStep& step : steps(use))
+            all.push_back(step.text);
+        return all;
+    }
+    scene::VideoScript gif() { return videoOf(*source_, settings_, *formatOf("a.gif"), always).value(); }
+    Texts textsOfGif() {
+        Texts all;
+        for (const scene::ScriptStep& step : gif().steps)
+            all.push_back(step.text.main);
+        return all;
+    }
+    Texts textsOfPage() {
+        Texts all;
+        for (const scene::PageSettings page = pageSettings(*source_, settings_, always).value();
+             const auto& [events, text] : page.steps)
+            all.push_back(text);
+        return all;
+    }
+    ExportedStep stepWith(const char* words) {
+        const ExportedSteps all = steps();
+        const auto found = std::ranges::find_if(
+            all, [words](const ExportedStep& each) { return each.text.find(words) != std::string::npos; });
+        EXPECT_NE(found, all.end()) << words;
+        return found == all.end() ? all.front() : *found;
+    }
+    static bool has(const Texts& all, const std::string& words) {
+        return std::ranges::any_of(all, [&](const std::string& each) { return each.find(words) != std::string::npos; });
+    }
+
+    raft::Scenario run_;
+    ExportSettings settings_;
+    std::unique_ptr<ExportSource> source_;
+};
+
+TEST_F(StepsOfExports, FiveActionsGiveShortExportsThatEndOnTheOutcome) {
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(200); ++seed) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        open(tests::randomScene(seed));
+        const ExportedSteps all = listedSteps(*source_, always).value();
+        const ExportedSteps panels = steps(StepsFor::figure);
+
+        EXPECT_LE(steps().size(), 9U) << "and a title";
+        EXPECT_LE(gif().frames.size(), 40U * 12 + 1);
+        EXPECT_TRUE(panels.size() >= 3 && panels.size() <= 6) << panels.size();
+        EXPECT_TRUE(std::ranges::any_of(panels, &ExportedStep::isTurn));
+        EXPECT_EQ(steps().back().text, all.back().text);
+        EXPECT_EQ(textsOfGif().back(), all.back().text);
+    }
+}
+
+TEST_F(StepsOfExports, AShorterVideoKeepsTheCausesOfWhatItTells) {
+    settings_.videoContent = VideoContent::story;
+    for (const double seconds : {24, 28, 32}) {
+        settings_.length = seconds;
+        open(staleLeader());
+        const Texts told = textsOfGif();
+        SCOPED_TRACE(raft::listOf(told, "\n"));
+
+        EXPECT_LT(told.size(), steps().size());
+        EXPECT_TRUE(has(told, "caught up") && has(told, "network heals") && has(told, "network splits"));
+        EXPECT_TRUE(!has(told, "x=2 is lost") || has(told, "sends x=2"));
+    }
+}
+
+TEST_F(StepsOfExports, ACaptionAddsToTheStoryOrRewordsTheStepAtItsMoment) {
+    open(staleLeader());
+    Texts expected = texts();
+    const ExportedSteps before = steps();
+    raft::Scenario captioned = staleLeader();
+    captioned.bookmarks = {{"main", before[1].moment.events, "Reworded"}, {"main", 1, "Added"}};
+    open(captioned);
+    EXPECT_EQ(texts(), (Texts{"Added", "Reworded"})) << "a file from before keeps its slides";
+
+    open(raft::withStory(captioned, {true}));
+    expected[1] = "Reworded";
+    expected.insert(expected.begin(), "Added");
+    EXPECT_EQ(texts(), expected);
+}
+
+TEST_F(StepsOfExports, AnUntickedStepIsInNoExportAndNothingElseChanges) {
+    open(staleLeader());
+    const ExportedStep dropped = stepWith("network heals");
+    std::array before{texts(), texts(StepsFor::figure), textsOfGif(), textsOfPage()};
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), dropped.moment, false);
+    open(raft::readScenario(raft::writeScenario(raft::withStory(staleLeader(), choice))).value());
+
+    for (Texts& each : before)
+        EXPECT_EQ(std::erase(each, dropped.text), 1U);
+    EXPECT_EQ((std::array{texts(), texts(StepsFor::figure), textsOfGif(), textsOfPage()}), before);
+}
+
+TEST_F(StepsOfExports, ATickEndsWhenThePastOfItsStepChanges) {
+    open(staleLeader());
+    const raft::Moment moment = steps().back().moment;
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), moment, false);
+    EXPECT_EQ(choice.tickAt(source_->timeline(), moment), false);
+    raft::Scenario other = staleLeader();
+    other.cluster.seed = 8;
+    open(other);
+    EXPECT_EQ(choice.tickAt(source_->timeline(), moment), std::nullopt);
+}
+
+TEST_F(StepsOfExports, ShippedScenariosKeepTheirCaptionsAsSlides) {
+    for (const auto& [name, count] : {std::pair("figure-8", 4U), {"minority-leader", 3U}}) {
+        open(shippedScenario(name).value());
+        EXPECT_EQ(steps().size(), count) << name;
+        EXPECT_TRUE(std::ranges::all_of(steps(), &ExportedStep::isCaption));
+    }
+}
+
+TEST_F(StepsOfExports, APageOpensOnTheTwoLeaders) {
+    open(staleLeader());
+    const raft::Cluster shown =
+        source_->timeline().history().stateAfter(*pageSettings(*source_, settings_, always).value().preview);
+    EXPECT_EQ(shown.server(2).role, raft::Role::leader);
+    EXPECT_GT(shown.leader(), 2U);
+}
+
+TEST_F(StepsOfExports, AStillHasArrowsForTheMessagesOfItsStepAlone) {
+    open(staleLeader());
+    const auto arrowsAt = [this](const char* words) {
+        static_cast<void>(
+            source_->picture(stepWith(words).moment, source_->look({960, 540}, {scene::Part::stage}), true));
+        std::multiset<std::string> arrows;
+        for (const scene::FigureArrow& each : source_->maker().frame().arrows.value())
+            arrows.insert(raft::messageKindName(each.message.message->kind()) +
+                          std::string(each.isLost ? " lost" : ""));
+        return raft::listOf(arrows);
+    };
+    EXPECT_EQ(arrowsAt("S2 wins"), "RequestVoteReply, RequestVoteReply");
+    EXPECT_EQ(arrowsAt("network splits"), "");
+    EXPECT_EQ(arrowsAt("sends x=2"), "AppendEntries, AppendEntries lost, AppendEntries lost, AppendEntries lost");
+}
+
+TEST_F(StepsOfExports, TheLegendTakesItsSamplesFromTheFigure) {
+    settings_.paper = QSizeF(kPage, 0);
+    settings_.hasLegend = true;
+    open(staleLeader());
+    const PictureLayout layout = layoutOf(*source_, settings_, *formatOf("a.svg"), {source_->moment(1)}, false);
+    const scene::Sheet figure = panelsOf(*source_, settings_, layout, always).value();
+    std::string legend;
+    for (const scene::Primitive& each : figure.parts.back().picture.layers.front().primitives) {
+        if (const auto* text = std::get_if<scene::Text>(&each.shape))
+            legend += text->text + " ";
+    }
+    EXPECT_NE(legend.find("an entry of term 1 stood"), std::string::npos) << legend;
+    EXPECT_NE(legend.find("x=2"), std::string::npos) << legend;
+    EXPECT_EQ(legend.find("z="), std::string::npos) << legend;
+}
+
+TEST(ExportOptions, EveryValueOfTheDialogIsOneOfTheCommandLine) {
+    for (const ExportOption& option : exportOptionTable()) {
+        ExportSettings settings;
+        for (const ExportValue& value : option.values)
+            EXPECT_TRUE(*value.name == '\0' || option.take(value.name, settings)) << option.name << " " << value.name;
+    }
+    for (int purpose = 0; purpose <= static_cast<int>(ExportPurpose::data); ++purpose) {
+        for (const ExportPreset& preset : formatsFor(static_cast<ExportPurpose>(purpose))) {
+            ExportSettings settings;
+            EXPECT_NE(formatOf(QStringLiteral("a.") + preset.ending), nullptr);
+            for (const QString& each : QString(preset.options).split(' ', Qt::SkipEmptyParts))
+                EXPECT_TRUE(exportOption(each.section('=', 0, 0).toStdString())
+                                .take(each.section('=', 1).toStdString(), settings))
+                    << each.toStdString();
+        }
+    }
+}
+
+} // namespace raftarium

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/history/scenario/Recording.h"
+#include "raftcore/simulation/actions/ClientActions.h"
+#include "raftcore/simulation/actions/NetworkActions.h"
+#include "raftcore/simulation/actions/ServerActions.h"
+
+#include <array>
+#include <random>
+
+namespace tests {
+
+/// Five actions on three or five servers, as somebody acts them out: with pauses, and without a caption.
+inline raft::Scenario randomScene(std::uint32_t seed) {
+    using namespace raft::action;
+    std::mt19937 random(seed);
+    const std::uint32_t servers = seed % 3 == 0 ? 3 : 5;
+    raft::Timeline made(raft::ClusterConfiguration::ofSize(servers, seed));
+    const auto pause = [&] { made.seekTime(made.moment().time + 400'000 + random() % 400'000, 100'000); };
+    pause();
+    for (int done = 0; done < 5;) {
+        const auto any = static_cast<raft::ServerId>(1 + random() % servers);
+        const raft::ServerId leader = made.present().leader() == 0 ? any : made.present().leader();
+        const raft::Command command = *raft::Command::parse("set x " + std::to_string(done + 1));
+        const std::array<raft::Action, 8> actions{Stop{leader},
+                                                  Stop{any},
+                                                  Restart{any},
+                                                  Restart{1 + any % servers},
+                                                  Partition{{{leader}}},
+                                                  HealAll{},
+                                                  Submit{command, leader},
+                                                  Submit{command, any}};
+        if (made.act(actions[random() % actions.size()])) {
+            ++done;
+            pause();
+        }
+    }
+    return raft::withEnds(raft::recordingOf(made), made);
+}
+
+} // namespace tests

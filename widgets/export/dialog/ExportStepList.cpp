@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/export/dialog/ExportStepList.h"
+
+#include <QKeyEvent>
+#include <QPlainTextEdit>
+#include <QSignalBlocker>
+#include <QStyledItemDelegate>
+
+#include <algorithm>
+
+namespace raftarium {
+
+namespace {
+
+bool isEnterKey(const QKeyEvent& event) { return event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter; }
+
+/// Edits a step on as many lines as it has in the list. Enter takes the text.
+class StepTextDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        // The tick and the margins take about this many lines' height from the width.
+        const int line = option.fontMetrics.height();
+        const int width = static_cast<const QAbstractItemView*>(parent())->viewport()->width();
+        const QRect room(0, 0, std::max(line, width - 2 * line - 14), 0);
+        return {0,
+                option.fontMetrics.boundingRect(room, Qt::TextWordWrap, index.data().toString()).height() + line / 2};
+    }
+    QWidget* createEditor(QWidget* parent, const QStyleOptionViewItem& /*option*/,
+                          const QModelIndex& /*index*/) const override {
+        auto* editor = new QPlainTextEdit(parent);
+        editor->setTabChangesFocus(true);
+        return editor;
+    }
+    void setEditorData(QWidget* editor, const QModelIndex& index) const override {
+        auto* text = static_cast<QPlainTextEdit*>(editor);
+        if (text->document()->isModified())
+            return;
+        text->setPlainText(index.data().toString());
+        text->selectAll();
+    }
+    void updateEditorGeometry(QWidget* editor, const QStyleOptionViewItem& option,
+                              const QModelIndex& /*index*/) const override {
+        QRect place = option.rect;
+        place.setHeight(std::max(place.height(), 4 * option.fontMetrics.height()) + 8);
+        place.moveBottom(std::min(place.bottom(), editor->parentWidget()->height() - 1));
+        editor->setGeometry(place);
+    }
+
+protected:
+    bool eventFilter(QObject* editor, QEvent* event) override {
+        if (event->type() != QEvent::KeyPress || !isEnterKey(*static_cast<QKeyEvent*>(event)))
+            return QStyledItemDelegate::eventFilter(editor, event);
+        emit commitData(static_cast<QWidget*>(editor));
+        emit closeEditor(static_cast<QWidget*>(editor));
+        return true;
+    }
+};
+
+} // namespace
+
+ExportStepList::ExportStepList() {
+    setObjectName(QStringLiteral("exportSteps"));
+    setItemDelegate(new StepTextDelegate(this));
+    setWordWrap(true);
+    setTextElideMode(Qt::ElideNone);
+    setResizeMode(QListView::Adjust);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setVerticalScrollMode(ScrollPerPixel);
+    setEditTriggers(DoubleClicked | EditKeyPressed);
+    connect(this, &QListWidget::itemChanged, this, &ExportStepList::followItem);
+}
+
+void ExportStepList::showSteps(ExportedSteps steps) {
+    const QSignalBlocker silence(this);
+    const std::optional<raft::Moment> before = selected() ? std::optional(selected()->moment) : std::nullopt;
+    if (!std::ranges::equal(steps, steps_, {}, &ExportedStep::moment, &ExportedStep::moment))
+        clear();
+    steps_ = std::move(steps);
+    for (int row = 0; const ExportedStep& step : steps_) {
+        QListWidgetItem* line = row < count() ? item(row) : new QListWidgetItem(this);
+        ++row;
+        line->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsUserCheckable | Qt::ItemIsEditable);
+        line->setText(QString::fromStdString(step.text));
+        line->setCheckState(step.isShown() ? Qt::Checked : Qt::Unchecked);
+        line->setForeground(palette().brush(step.isShown() ? QPalette::Text : QPalette::PlaceholderText));
+        if (step.moment == before)
+            setCurrentItem(line);
+    }
+}
+
+const ExportedStep* ExportStepList::selected() const {
+    return selectedItems().isEmpty() ? nullptr
+                                     : &steps_.at(static_cast<std::size_t>(row(selectedItems().constFirst())));
+}
+
+void ExportStepList::finishEditing() {
+    if (auto* editor = findChild<QPlainTextEdit*>(); editor && state() == EditingState) {
+        commitData(editor);
+        closeEditor(editor, QAbstractItemDelegate::NoHint);
+    }
+}
+
+/// In this list, Enter edits. It must not start the export.
+void ExportStepList::keyPressEvent(QKeyEvent* event) {
+    if (isEnterKey(*event) && currentItem())
+        editItem(currentItem());
+    else
+        QListWidget::keyPressEvent(event);
+}
+
+void ExportStepList::followItem(QListWidgetItem* item) {
+    ExportedStep& step = steps_.at(static_cast<std::size_t>(row(item)));
+    const QString text = item->text().simplified();
+    const bool isReworded = text != QString::fromStdString(step.text).simplified();
+    // Whoever rewords a step wants to see it.
+    const bool isShown = item->checkState() == Qt::Checked || (isReworded && !text.isEmpty());
+    if (isReworded) {
+        step.text = text.toStdString();
+        step.isProposed = step.isProposed || !text.isEmpty();
+        emit captionWanted(step.moment, text);
+    }
+    if (isShown != step.isShown()) {
+        step.tick = isShown == step.isProposed ? std::nullopt : std::optional(isShown);
+        emit tickWanted(step.moment, step.tick);
+    }
+}
+
+} // namespace raftarium

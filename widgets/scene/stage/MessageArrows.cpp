@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/scene/stage/MessageArrows.h"
+
+#include "widgets/scene/stage/Lanes.h"
+
+#include <algorithm>
+
+namespace scene {
+
+namespace {
+
+using ArrowLine = std::vector<Point>;
+
+/// How much of its way a lost message gets.
+constexpr double kLostAfter = 0.6;
+
+double lengthOfArrow(const ArrowLine& line) {
+    double length = 0;
+    for (std::size_t i = 1; i < line.size(); ++i)
+        length += distance(line[i - 1], line[i]);
+    return length;
+}
+
+/// The beginning of a line, with this length.
+ArrowLine beginningOf(const ArrowLine& line, double length) {
+    ArrowLine part{line.front()};
+    for (std::size_t i = 1; i < line.size() && (length > 0 || part.size() < 2); ++i) {
+        const double piece = distance(line[i - 1], line[i]);
+        part.push_back(between(line[i - 1], line[i], std::clamp(length / std::max(piece, 1e-9), 0.0, 1.0)));
+        length -= piece;
+    }
+    return part;
+}
+
+double arrowHeadOf(const StageLayout& layout) {
+    return layout.rows ? std::min(5.5 * layout.sizes.texts.unit, layout.sizes.edge / 3)
+                       : std::clamp(0.24 * layout.sizes.glyph, 4.0, 6.5 * layout.sizes.texts.unit);
+}
+
+/// Straight from ring to ring, or through the inside if another server is in the way.
+ArrowLine lineInRing(const Seat& from, const Seat& to, bool hasOpposite, const StageLayout& layout) {
+    const auto edgeTowards = [&layout](const Seat& seat, Point other) {
+        return seat.center + unit(other - seat.center) * (layout.edgeOf(seat) + 2);
+    };
+    const bool isFree = std::none_of(layout.seats.begin(), layout.seats.end(), [&](const Seat& seat) {
+        return seat.id != from.id && seat.id != to.id &&
+               distanceToSegment(seat.center, from.center, to.center) < layout.edgeOf(seat) + 4;
+    });
+    ArrowLine line{edgeTowards(from, to.center), edgeTowards(to, from.center)};
+    if (!isFree) {
+        const Route inner = layout.innerRoute(from, to, false, 0);
+        line = {edgeTowards(from, inner.from), inner.from, inner.to, edgeTowards(to, inner.to)};
+    }
+    for (Point& each : line)
+        each = each + turned(unit(to.center - from.center)) * (hasOpposite ? 1.2 * arrowHeadOf(layout) : 0);
+    return line;
+}
+
+ArrowLine lineOfArrow(const MessageFact& message, const StageFacts& facts, const StageLayout& layout) {
+    if (layout.rows)
+        return laneLine(laneBetween(layout, message.from, message.to));
+    if (!layout.find(message.from) || !layout.find(message.to)) {
+        const Route route = layout.route(message.from, message.to, message.isReply(), 0);
+        return route.via ? ArrowLine{route.from, *route.via, route.to} : ArrowLine{route.from, route.to};
+    }
+    const bool hasOpposite = std::any_of(facts.messages.begin(), facts.messages.end(), [&](const MessageFact& each) {
+        return each.from == message.to && each.to == message.from;
+    });
+    return lineInRing(*layout.find(message.from), *layout.find(message.to), hasOpposite, layout);
+}
+
+/// The glyph at this distance from the arrow's beginning.
+DrawnMessage glyphOnArrow(const DrawnArrow& arrow, double along, const StageLayout& layout) {
+    const ArrowLine before = beginningOf(arrow.line, along);
+    const Route piece{before[before.size() - 2], before.back()};
+    const double glyph = layout.sizes.glyph;
+    MessagePose pose{piece.to, piece.angle(), glyph, layout.sizes.texts.least};
+    if (layout.rows)
+        pose.uprightWidth = 2 * std::min(laneMargin(layout), std::max(layout.rows->laneStep, 0.8 * glyph));
+    return {arrow.fact, piece, pose, layout.rows ? uprightReach(glyph) : glyphReach(*arrow.fact, glyph)};
+}
+
+} // namespace
+
+std::vector<DrawnArrow> arrowsOf(const StageFacts& facts, const StageLayout& layout) {
+    std::vector<DrawnArrow> arrows;
+    for (const MessageFact& message : facts.messages) {
+        if (!facts.hasArrows || !layout.hasRoute(message.from, message.to))
+            continue;
+        const ArrowLine line = lineOfArrow(message, facts, layout);
+        arrows.push_back({&message, message.isLost ? beginningOf(line, kLostAfter * lengthOfArrow(line)) : line});
+    }
+    return arrows;
+}
+
+std::vector<DrawnMessage> placeOnArrows(const std::vector<DrawnArrow>& arrows, const StageLayout& layout,
+                                        const std::vector<Rect>& taken) {
+    std::vector<DrawnMessage> placed;
+    const auto isFree = [&](const DrawnMessage& glyph) {
+        const Point center = glyph.pose.center;
+        const auto coversSeat = [&](const Seat& seat) {
+            return distance(seat.center, center) < layout.edgeOf(seat) + 0.8 * glyph.reach;
+        };
+        const auto coversPlace = [&](const Rect& place) {
+            return distance(place.nearest(center), center) < glyph.reach + 1;
+        };
+        const auto coversGlyph = [&](const DrawnMessage& other) {
+            return distance(other.pose.center, center) < other.reach + glyph.reach;
+        };
+        const auto coversEnd = [&](const DrawnArrow& arrow) {
+            return distance(arrow.line.back(), center) < glyph.reach + 1.5 * arrowHeadOf(layout);
+        };
+        // On a lane, only the upright part has room.
+        const bool isOnLane = !layout.rows || std::abs(glyph.route.to.x - glyph.route.from.x) < 0.01;
+        return isOnLane && std::none_of(layout.seats.begin(), layout.seats.end(), coversSeat) &&
+               std::none_of(taken.begin(), taken.end(), coversPlace) &&
+               std::none_of(placed.begin(), placed.end(), coversGlyph) &&
+               std::none_of(arrows.begin(), arrows.end(), coversEnd);
+    };
+    // Short arrows have the fewest places to choose from, so they choose first.
+    std::vector<DrawnArrow> byLength = arrows;
+    std::stable_sort(byLength.begin(), byLength.end(), [](const DrawnArrow& a, const DrawnArrow& b) {
+        return lengthOfArrow(a.line) < lengthOfArrow(b.line);
+    });
+    for (const DrawnArrow& arrow : byLength) {
+        for (const double part : {0.5, 0.43, 0.57, 0.36, 0.64, 0.29, 0.71, 0.22, 0.78}) {
+            if (const DrawnMessage glyph = glyphOnArrow(arrow, part * lengthOfArrow(arrow.line), layout);
+                isFree(glyph)) {
+                placed.push_back(glyph);
+                break;
+            }
+        }
+    }
+    return placed;
+}
+
+std::vector<Rect> placesAlong(const std::vector<DrawnArrow>& arrows, const StageLayout& layout) {
+    std::vector<Rect> places;
+    const double side = 1.2 * layout.sizes.glyph;
+    for (const DrawnArrow& arrow : arrows) {
+        const double length = lengthOfArrow(arrow.line);
+        const int steps = 1 + static_cast<int>(2 * length / std::max(1.0, side));
+        for (int step = 0; step <= steps; ++step)
+            places.push_back(around(beginningOf(arrow.line, length * step / steps).back(), side, side));
+    }
+    return places;
+}
+
+void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const StageLayout& layout) {
+    const Theme& theme = sketch.theme();
+    const double head = arrowHeadOf(layout);
+    const double width = std::min(2.4 * layout.sizes.texts.unit, head / 2.4);
+    for (const auto& [fact, line] : arrows) {
+        const Color color = theme.term(fact->isClients ? 0 : fact->term).line;
+        const Point tip = line.back();
+        sketch.show(linkId(fact->from, fact->to));
+        sketch.polyline(fact->isLost ? line : beginningOf(line, lengthOfArrow(line) - head), {color, width, {}});
+        if (fact->isLost) {
+            sketch.show({Subject::loss, 0, 0, fact->id});
+            sketch.cross(tip, head, {theme.danger, 1.3 * width, {}});
+            continue;
+        }
+        const Point along = unit(tip - line[line.size() - 2]) * head;
+        sketch.polygon({tip, tip - along * 2 + turned(along), tip - along * 2 - turned(along)}, color);
+    }
+}
+
+} // namespace scene

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "widgets/scene/stage/MessagePlaces.h"
+
+/// The messages of a figure. Nothing moves there, so each is an arrow from its sender to its receiver.
+namespace scene {
+
+struct DrawnArrow {
+    const MessageFact* fact = nullptr;
+    /// Up to its tip, or to the cross of a lost message.
+    std::vector<Point> line;
+};
+
+/// None unless the facts are those of a figure. The arrows point into `facts`.
+std::vector<DrawnArrow> arrowsOf(const StageFacts& facts, const StageLayout& layout);
+
+/// The glyphs that say what the arrows are. A glyph is left out where it would cover a server, a `taken` place or
+/// another glyph.
+std::vector<DrawnMessage> placeOnArrows(const std::vector<DrawnArrow>& arrows, const StageLayout& layout,
+                                        const std::vector<Rect>& taken);
+
+/// Squares that together cover the arrows and their glyphs, for texts to stay clear of.
+std::vector<Rect> placesAlong(const std::vector<DrawnArrow>& arrows, const StageLayout& layout);
+
+void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const StageLayout& layout);
+
+} // namespace scene
