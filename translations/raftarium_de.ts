@@ -28824,10 +28824,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Jetzt müssen eine Mehrheit der alten und eine Mehrheit der neuen Wähler zustimmen.</translation>
     </message>
     <message>
-        <source>%1 ends the joint configuration: only %2 are to vote.</source>
-        <translation>%1 beendet die gemeinsame Konfiguration: Nur %2 sollen abstimmen.</translation>
-    </message>
-    <message>
         <source>%1 joins as a learner, which gets the log but has no vote.</source>
         <translation>%1 tritt als Learner bei, der das Log bekommt, aber keine Stimme hat.</translation>
     </message>
@@ -29651,6 +29647,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>choosing the steps to export</source>
         <translation>Wahl der Schritte für den Export</translation>
+    </message>
+    <message>
+        <source>%1 ends the joint configuration. From now on, it counts only the new voters.</source>
+        <translation>%1 beendet die gemeinsame Konfiguration. Von jetzt an zählt er nur noch die neuen Stimmberechtigten.</translation>
+    </message>
+    <message>
+        <source>Changing the members of a Raft cluster</source>
+        <translation>Die Mitglieder eines Raft-Clusters ändern</translation>
     </message>
 </context>
 </TS>

@@ -28793,10 +28793,6 @@ Click to go to the event that wrote it.</source>
         <translation>现在旧投票成员的多数派和新投票成员的多数派都必须同意。</translation>
     </message>
     <message>
-        <source>%1 ends the joint configuration: only %2 are to vote.</source>
-        <translation>%1 结束联合配置：只有 %2 参与投票。</translation>
-    </message>
-    <message>
         <source>%1 joins as a learner, which gets the log but has no vote.</source>
         <translation>%1 作为学习者加入：它接收日志，但没有投票权。</translation>
     </message>
@@ -29620,6 +29616,14 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>choosing the steps to export</source>
         <translation>选择要导出的步骤</translation>
+    </message>
+    <message>
+        <source>%1 ends the joint configuration. From now on, it counts only the new voters.</source>
+        <translation>%1 结束联合配置。从现在起，它只计算新的投票者。</translation>
+    </message>
+    <message>
+        <source>Changing the members of a Raft cluster</source>
+        <translation>变更 Raft 集群的成员</translation>
     </message>
 </context>
 </TS>

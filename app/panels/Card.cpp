@@ -47,6 +47,8 @@ Card::Card(const char* name, QWidget* parent)
     column->addWidget(pages_, 1);
     connect(close_, &QToolButton::clicked, this, &Card::closeWanted);
     connect(tabs_, &QTabBar::currentChanged, this, [this](int place) {
+        // The current tab is bold, and so wider.
+        tabs_->updateGeometry();
         if (filling_ || place < 0)
             return;
         pages_->setCurrentWidget(panels_[place]);

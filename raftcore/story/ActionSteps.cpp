@@ -3,6 +3,7 @@
 
 #include "raftcore/check/DefectText.h"
 #include "raftcore/explain/Reach.h"
+#include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/Followers.h"
 
@@ -166,8 +167,14 @@ private:
     [[nodiscard]] bool tellPartition(const action::Partition& partition) const {
         std::string groups;
         ServerSet rest = cluster_.servers();
+        // A link that was cut before can divide a group further.
         const auto add = [&](const ServerSet& group) {
-            groups += (groups.empty() || group.empty() ? "" : " | ") + serverNames(group, cluster_);
+            for (const std::vector<ServerId>& members : sidesOf(cluster_.network(), group)) {
+                ServerSet side;
+                for (const ServerId id : members)
+                    side.insert(id);
+                groups += (groups.empty() ? "" : " | ") + serverNames(side, cluster_);
+            }
             rest = rest.without(group);
         };
         for (const std::vector<ServerId>& members : partition.groups) {

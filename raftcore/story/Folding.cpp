@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/Folding.h"
 
+#include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
 
@@ -96,9 +97,17 @@ int importanceOf(Kind kind) {
     return 1;
 }
 
-/// The same for steps in their places: the first election only sets the scene, and the last outcome ends it.
+/// The phases of a change of members matter less than its beginning and its end.
+int importanceOf(const StoryStep& step) {
+    if (step.text.source == kEndsJoint)
+        return importanceOf(Kind::detail);
+    return step.text.source == kBeginsJoint ? importanceOf(Kind::committed) : importanceOf(step.kind);
+}
+
+/// The same for steps in their places: the first election only sets the scene, and the last step ends it.
 std::vector<int> importancesOf(const Steps& steps, const std::set<EventIndex>& kept) {
     constexpr int kSetsScene = 2;
+    constexpr int kLastOutcome = 7;
     constexpr int kIsKept = 10;
     constexpr int kEndsScene = 11;
     std::vector<int> all;
@@ -106,10 +115,12 @@ std::vector<int> importancesOf(const Steps& steps, const std::set<EventIndex>& k
     for (const StoryStep& step : steps) {
         const bool setsScene = step.kind == Kind::leader && !lastOutcome;
         lastOutcome = step.isOutcome() ? std::optional(all.size()) : lastOutcome;
-        all.push_back(kept.contains(step.event) ? kIsKept : setsScene ? kSetsScene : importanceOf(step.kind));
+        all.push_back(kept.contains(step.event) ? kIsKept : setsScene ? kSetsScene : importanceOf(step));
     }
     if (lastOutcome)
-        all[*lastOutcome] = kEndsScene;
+        all[*lastOutcome] = std::max(all[*lastOutcome], kLastOutcome);
+    if (!all.empty())
+        all.back() = kEndsScene;
     return all;
 }
 
@@ -296,7 +307,16 @@ Steps withOneStepPerEvent(const Steps& steps) {
         const auto isLess = [](const StoryStep& a, const StoryStep& b) {
             return importanceOf(a.kind) < importanceOf(b.kind);
         };
-        return joined(run, std::max_element(run.begin(), run.end(), isLess)->kind);
+        const Kind kind = std::max_element(run.begin(), run.end(), isLess)->kind;
+        // A change of members is the cause of what follows, like any other action.
+        StoryStep all =
+            joined(run, kind == Kind::configuration && run.front().kind == Kind::action ? Kind::action : kind);
+        // Behind another command's commit, "It was never committed" would be taken for that command.
+        if (run.size() == 2 && run.front().kind == Kind::committed && run.back().kind == Kind::lost) {
+            all.text = run.front().text;
+            addSentences(all.text, firstSentenceOf(run.back().text));
+        }
+        return all;
     });
 }
 

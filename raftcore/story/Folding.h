@@ -19,8 +19,8 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end);
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end);
 
 /// The positions of the steps in the order in which they are left out where there is no room: the least important
-/// first, but never the cause of a step that is still there. The steps of the events in `kept` go late, and the outcome
-/// last.
+/// first, but never the cause of a step that is still there. The steps of the events in `kept` go late, and the final
+/// step last.
 std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps, const std::set<EventIndex>& kept = {});
 
 /// Leaves out steps in that order, until at most this many are left.

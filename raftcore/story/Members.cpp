@@ -62,15 +62,12 @@ void Members::tellAppended(const Telling& telling, const Configuration& next) {
     isRollbackTold_ = false;
     Text text;
     if (!next.outgoing.empty()) {
-        text = {
-            QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration, with the old voters %2 and the new voters %3."),
-            {telling.name(), serverNames(next.outgoing, cluster), voters}};
+        text = {kBeginsJoint, {telling.name(), serverNames(next.outgoing, cluster), voters}};
         if (isInForce && isPredictable(cluster))
             addSentences(text, QT_TRANSLATE_NOOP(
                                    "text", "A majority of the old voters and a majority of the new must agree now."));
     } else if (!committed_.outgoing.empty()) {
-        text = {QT_TRANSLATE_NOOP("text", "%1 ends the joint configuration: only %2 are to vote."),
-                {telling.name(), voters}};
+        text = {kEndsJoint, {telling.name()}};
     } else if (next.voters != committed_.voters) {
         text = {QT_TRANSLATE_NOOP("text", "%1 begins to change the voters to %2."), {telling.name(), voters}};
     } else if (!learners.empty()) {

@@ -7,6 +7,12 @@
 
 namespace raft::story {
 
+/// The two phases that a short story can do without.
+inline constexpr const char* kBeginsJoint =
+    QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration, with the old voters %2 and the new voters %3.");
+inline constexpr const char* kEndsJoint =
+    QT_TRANSLATE_NOOP("text", "%1 ends the joint configuration. From now on, it counts only the new voters.");
+
 class Members {
 public:
     explicit Members(const Cluster& start);

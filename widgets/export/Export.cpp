@@ -321,6 +321,16 @@ bool showsSlides(const ExportSubject& subject, const ExportSettings& settings, c
     return kind == ExportKind::storyboard || isSeriesOfSlides(path);
 }
 
+bool tellsStory(const ExportSettings& settings, const QString& path) {
+    const ExportKind kind = formatOf(path)->kind;
+    if (settings.each == ExportEach::event || settings.showsCharts ||
+        settings.parts == scene::Parts{scene::Part::spaceTime})
+        return false;
+    if (settings.handout || kind == ExportKind::deck || isSeriesOfSlides(path))
+        return true;
+    return kind == ExportKind::storyboard || (kind == ExportKind::video && isVideoOfStory(settings));
+}
+
 raft::Expected<void> prepareExport(ExportSubject& subject, const ExportSettings& settings, const QString& path) {
     const ExportFormat* format = formatOf(path);
     if (format == nullptr)
@@ -355,6 +365,7 @@ raft::Expected<QStringList> exportTo(ExportSubject subject, const ExportSettings
     own.reachesSavedMoment = format && std::holds_alternative<raft::Scenario>(subject) &&
                              (settings.handout || format->kind == ExportKind::deck ||
                               format->kind == ExportKind::video || format->kind == ExportKind::storyboard);
+    own.endsOnOutcome = format && std::holds_alternative<raft::Scenario>(subject) && tellsStory(settings, path);
     StagedFiles staged(path, filesUsedBy(subject, settings.source));
     return prepareExport(subject, settings, path)
         .and_then([&] { return staged.check(); })

@@ -24,4 +24,7 @@ bool showsSlides(const ExportSubject& subject, const ExportSettings& settings, c
 /// The subject must not be a run.
 raft::Lecture asLecture(const ExportSubject& subject);
 
+/// Whether a run is exported as its story. The reader of a page can go on alone, so a page does not count.
+bool tellsStory(const ExportSettings& settings, const QString& path);
+
 } // namespace raftarium

@@ -61,6 +61,10 @@ bool hasOwnPace(const ExportSettings& settings) {
     return settings.speed || settings.eventTakes > 0 || settings.captionPause || settings.length;
 }
 
+bool isVideoOfStory(const ExportSettings& settings) {
+    return settings.videoContent ? *settings.videoContent == VideoContent::story : !hasOwnPace(settings);
+}
+
 /// The shorter side of a sheet with these proportions. A very wide sheet gets the width of a slide, or its text would
 /// be tiny.
 static double shortSide(const QSizeF& size) {

@@ -131,6 +131,8 @@ struct ExportSettings {
     bool hasNotes = false;
     /// Whether the slides of a deck play clips, if ffmpeg is there.
     bool hasClips = true;
+    /// Without `to`, a story that is still unfolding at the end of its run goes on to its outcome.
+    bool endsOnOutcome = false;
     /// False for an example of a lecture, whose steps are those of the lecture.
     bool followsTicks = true;
 };
@@ -146,6 +148,8 @@ scene::Size sheetSize(const QSize& pixels);
 
 /// Whether the settings specify a video's speed or length.
 bool hasOwnPace(const ExportSettings& settings);
+/// Whether a video tells the story, instead of showing every event.
+bool isVideoOfStory(const ExportSettings& settings);
 
 /// The smallest width and the largest side of a picture on paper, in millimetres.
 inline constexpr int kSmallestPaper = 40;

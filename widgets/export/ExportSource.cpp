@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/ExportSource.h"
 
+#include "raftcore/story/StoryBook.h"
 #include "widgets/page/RunView.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/scene/frame/Controller.h"
@@ -92,6 +93,9 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
                              QT_TRANSLATE_NOOP("text", "allowed: a later moment"));
     from_ = *from;
     to_ = *to;
+    if (settings_.endsOnOutcome && settings_.followsTicks && !settings_.to &&
+        (mixesStory() || timeline_.tree().captions().empty()))
+        goOnToOutcome();
     removeUntickedCaptions();
     proposedTitle_ = scene::proposedTitle(settings_.title, timeline_, to_, pictureWords());
     if (settings_.preview) {
@@ -110,6 +114,27 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
     pace_.setSpeed(settings_.speed.value_or(view.speed.value_or(scene::kOpeningSpeed)));
     speed_ = pace_.speed();
     return {};
+}
+
+/// People pause soon after their last action, while the election or the repair that it has caused is still to come.
+void ExportSource::goOnToOutcome() {
+    using Kind = raft::StoryKind;
+    constexpr raft::EventIndex kMostEvents = 3'000;
+    constexpr raft::Time kLongestWait = 1'500'000;
+    static const std::set kOutcomes{Kind::leader,    Kind::committed, Kind::overwritten,   Kind::lost,
+                                    Kind::stepsDown, Kind::caughtUp,  Kind::configuration, Kind::read};
+    timeline_.seek(to_);
+    const raft::Cluster& end = timeline_.present();
+    // With a load or random faults, something always happens next.
+    if (end.hasGuests() || !end.clients().empty() || end.load().rate > 0 || !end.weather().isCalm())
+        return;
+    const raft::Time latest = end.now() + kLongestWait;
+    const raft::StoryBook::Future future = raft::StoryBook(timeline_).ahead(
+        kMostEvents, [latest](const raft::StoryBook::Future& soFar) { return soFar.end.now() > latest; });
+    for (const raft::StoryStep& step : future.steps) {
+        if (!step.isMinor && kOutcomes.contains(step.kind) && timeline_.seek(step.event + 1, kMostEvents))
+            to_ = step.event + 1;
+    }
 }
 
 std::optional<bool> ExportSource::tickAt(const raft::Moment& moment) const {

@@ -124,6 +124,7 @@ private:
     [[nodiscard]] const ExportedStep* stepAt(const raft::Moment& moment) const;
     [[nodiscard]] scene::Arrows arrowsAt(const raft::Moment& moment) const;
     void removeUntickedCaptions();
+    void goOnToOutcome();
     raft::Expected<raft::EventIndex> find(const char* option, const std::optional<ExportPlace>& place,
                                           raft::EventIndex otherwise, const ExportProgress& progress);
 

@@ -43,8 +43,9 @@ scene::Sheet figureOf(ExportSource& source, const ExportSettings& settings, cons
 static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings& settings, std::size_t panels,
                                     std::size_t servers, raft::Index longestLog) {
     constexpr raft::Index kShortLog = 4;
-    // That leaves room for a legend and a caption in LaTeX's standard classes.
-    constexpr double kPageMillimetres = 180;
+    // In millimetres. The lesser leaves room for a legend and a caption in LaTeX's standard classes.
+    // Long logs would be bare digits in narrow panels, so their figure may fill the page.
+    const double page = longestLog > kShortLog + 1 ? 220 : 180;
     // In pixels of the sheet.
     constexpr double kUsualPanel = 400;
     constexpr double kPanelForShortLogs = 255;
@@ -63,7 +64,7 @@ static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings
         look.size.width = width / static_cast<double>(columns);
         const double lines = std::ceil(static_cast<double>(panels) / static_cast<double>(columns));
         const double room =
-            settings.paper ? kPageMillimetres / settings.paper->width() * width / lines - kPanelCaption : kUsualPanel;
+            settings.paper ? page / settings.paper->width() * width / lines - kPanelCaption : kUsualPanel;
         look.size.height = look.options.hasRows()
                                ? kAboveRows + kPanelRow * static_cast<double>(servers)
                                : std::min(std::clamp(room, kLowestRing, kUsualPanel), look.size.width);

@@ -157,10 +157,6 @@ raft::Expected<scene::VideoScript> scriptOfStory(ExportSource& source, const Exp
     return made;
 }
 
-bool isStory(const ExportSettings& settings) {
-    return settings.videoContent ? *settings.videoContent == VideoContent::story : !hasOwnPace(settings);
-}
-
 /// Appends the other branches if all are wanted, each from where it leaves its parent.
 raft::Expected<void> addEndings(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                                 const ExportProgress& progress, scene::VideoScript& video) {
@@ -199,7 +195,7 @@ raft::Expected<scene::VideoScript> videoOf(ExportSource& source, const ExportSet
     const int rate = settings.rate.value_or(format.rate);
     const auto goesOn = [&] { return progress(0); };
     scene::VideoScript video;
-    if (isStory(settings)) {
+    if (isVideoOfStory(settings)) {
         auto planned = scriptOfStory(source, settings, rate, progress);
         if (!planned)
             return planned;

@@ -322,7 +322,7 @@ TEST_F(PresentationTest, NotesAreLegibleAtArmsLengthHoweverLongTheyAre) {
     }
 }
 
-TEST_F(PresentationTest, ACrossedEyeSaysWithoutWordsThatTheFutureIsHidden) {
+TEST_F(PresentationTest, ASignSaysThatTheFutureIsHidden) {
     const auto* here = window().findChild<QToolButton*>("futureSign");
     auto* there = shown().findChild<QToolButton*>("futureSign");
     EXPECT_FALSE(here->isVisible() || there->isVisible());
@@ -331,7 +331,7 @@ TEST_F(PresentationTest, ACrossedEyeSaysWithoutWordsThatTheFutureIsHidden) {
 
     for (const QToolButton* sign : {here, static_cast<const QToolButton*>(there)}) {
         EXPECT_TRUE(sign->isVisible());
-        EXPECT_TRUE(sign->text().isEmpty());
+        EXPECT_EQ(sign->text(), "future hidden");
         EXPECT_EQ(sign->accessibleName(), "The future is hidden");
     }
     QTest::mouseClick(there, Qt::LeftButton);

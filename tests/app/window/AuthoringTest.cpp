@@ -201,7 +201,7 @@ TEST_F(AuthoringTest, LettersInAListOrWithoutASelectionChangeNothing) {
     EXPECT_EQ(cluster().hash(), hash);
 
     activate();
-    window().panels().bringUp("whyPanel");
+    showEveryEvent();
     window().findChild<EventsView*>()->setFocus();
     window().view().select({});
     typeAll();

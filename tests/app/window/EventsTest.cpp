@@ -95,6 +95,7 @@ protected:
 TEST_F(EventsTest, TheListReachesThePresentWhateverIsDone) {
     for (const std::uint32_t seed : {1U, 2U, 3U, 4U}) {
         open(raft::ClusterConfiguration::ofSize(5, seed));
+        showEveryEvent();
         ASSERT_TRUE(events().isVisible() && events().rows().interestingOnly());
         std::mt19937 chance(seed);
         std::string done;

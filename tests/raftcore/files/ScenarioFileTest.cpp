@@ -113,7 +113,7 @@ INSTANTIATE_TEST_SUITE_P(
         Wrong{"UnknownField",
               fileWith("\"cluser\": 1"),
               {"/cluser: unknown field; allowed: format, version, title, description, author, license, cluster, "
-               "program, actions, branches, bookmarks, ends, view, outcome, waypoints"}},
+               "program, actions, branches, bookmarks, ends, story, view, outcome, waypoints"}},
         Wrong{"WordsThatAreNone",
               fileWith(R"("title": 7, "author": null)"),
               {"/title: found 7; allowed: a string", "/author: found null; allowed: a string"}}),
@@ -287,7 +287,7 @@ TEST(ScenarioFile, NoLineIsLongerThanTwoHundredCharacters) {
 
     EXPECT_GE(lines.size(), 5U);
     for (const std::string& line : lines)
-        EXPECT_LE(line.size(), 202U) << line;
+        EXPECT_LE(line.size(), 204U) << line << " (each of its two ellipses takes three bytes)";
 }
 
 TEST(ScenarioFile, ALongListOfProblemsIsCutOffWithANote) {

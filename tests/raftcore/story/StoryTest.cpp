@@ -65,6 +65,11 @@ protected:
 
 } // namespace
 
+TEST_F(Story, ASplitNamesTheSidesThatAnEarlierCutHasMade) {
+    act(R"("servers": 3)", R"({"do": "cut", "from": 1, "to": 3}, {"do": "partition", "groups": [[1, 3], [2]]})");
+    EXPECT_TRUE(says("The network splits: S1 | S3 | S2.")) << all();
+}
+
 TEST_F(Story, APartitionFoldsIntoItsActionsAndOutcomes) {
     actStaleLeader();
     fold();
@@ -76,7 +81,7 @@ TEST_F(Story, APartitionFoldsIntoItsActionsAndOutcomes) {
                      "S1 wins term 4 with the votes of S4 and S5, in round 3. S2 has not heard of that, and still "
                      "acts as leader. The new leader does not hold x=2.\n"
                      "A client sends x=3 to S1, and it is committed. x=2 is lost: a different entry is committed in "
-                     "its place. It was never committed.\n"
+                     "its place.\n"
                      "The network heals.\n"
                      "S2 hears of term 4, and steps down. S2 and S3 have caught up.\n"
                      "S1 leads term 4, and x is 3.");

@@ -97,9 +97,35 @@ TEST_F(StepsOfExports, AShorterVideoKeepsTheCausesOfWhatItTells) {
         SCOPED_TRACE(raft::listOf(told, "\n"));
 
         EXPECT_LT(told.size(), steps().size());
-        EXPECT_TRUE(has(told, "caught up") && has(told, "network heals") && has(told, "network splits"));
+        EXPECT_EQ(told.back(), texts().back());
+        EXPECT_TRUE(has(told, "network splits"));
+        EXPECT_TRUE(!has(told, "caught up") || has(told, "network heals"));
         EXPECT_TRUE(!has(told, "x=2 is lost") || has(told, "sends x=2"));
     }
+}
+
+TEST_F(StepsOfExports, ARunThatWasPausedTooSoonGoesOnToItsOutcome) {
+    raft::Scenario paused = staleLeader();
+    paused.ends.clear();
+    settings_.endsOnOutcome = true;
+    open(paused);
+    EXPECT_NE(texts().back().find("caught up"), std::string::npos) << texts().back();
+
+    settings_.to = ExportPlace{std::nullopt, 2'000'000};
+    open(paused);
+    EXPECT_FALSE(has(texts(), "caught up"));
+}
+
+TEST_F(StepsOfExports, AFigureOfTwoChangesOfMembersShowsBoth) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5",
+        "cluster": {"servers": 4, "options": {"jointConsensus": true}}, "actions": [{"do": "timeout", "server": 3},
+            {"at": 100, "do": "submit", "server": 3, "command": "set x 1"},
+            {"at": 200, "do": "changeConfiguration", "voters": [1, 2, 3, 4, 5], "learners": [], "method": "joint"},
+            {"at": 900, "do": "removeServer", "server": 3}], "ends": {"main": 400}})")
+             .value());
+    for (const char* words : {"S5 joins", "S3 is to leave", "steps down", "wins term 2"})
+        EXPECT_TRUE(has(texts(StepsFor::figure), words)) << words;
+    EXPECT_EQ(source_->title(), "Changing the members of a Raft cluster");
 }
 
 TEST_F(StepsOfExports, ACaptionAddsToTheStoryOrRewordsTheStepAtItsMoment) {

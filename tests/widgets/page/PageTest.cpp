@@ -449,7 +449,7 @@ TEST_F(PageTest, DotsSayThatALogBeginsEarlier) {
                 {"when": {"committed": 15}, "do": "expect", "servers": "all"}]})"),
         PageSettings(), measure, words);
     page->toEnd();
-    page->setLook({{700, 480}, makeTheme(ThemeKind::light), {}, {}});
+    page->setLook({{780, 480}, makeTheme(ThemeKind::light), {}, {}});
     const Picture& logs = page->sheet().find(Part::logs)->picture;
     ASSERT_EQ(logs.hitShape(entryId(1, 1)), nullptr);
     const auto& texts = logs.layers.back().primitives;

@@ -175,7 +175,7 @@ TEST_F(LogsTest, TheFirstRowIsWhatTheClusterHasCommitted) {
     EXPECT_NE(table().hitShape({Subject::committed, 0, 0, 1}), nullptr) << "no crash undoes it";
 }
 
-TEST_F(LogsTest, ALostEntryStaysInItsColumn) {
+TEST_F(LogsTest, TheTagOfALostEntryCoversNoOtherEntry) {
     elect(1);
     submit("set x 1");
     frame.lost = {{1, 1, raft::Entry{1, raft::Shared<raft::Command>(*raft::Command::parse("set x 3"))}, 1}};
@@ -183,7 +183,9 @@ TEST_F(LogsTest, ALostEntryStaysInItsColumn) {
 
     const HitShape* lost = picture.hitShape({Subject::lostEntry, 1, 0, 1});
     ASSERT_NE(lost, nullptr);
-    EXPECT_NEAR(bounds(*lost).center().x, geometryAt({}).cellAt(1, 0).center().x, 0.5);
+    const Rect cell = bounds(*picture.hitShape(entryId(1, 1)));
+    EXPECT_NEAR(bounds(*lost).center().y, cell.center().y, 0.5);
+    EXPECT_GT(bounds(*lost).left(), cell.right());
     EXPECT_NE(allTexts(picture).find("|was term 1|"), std::string::npos) << allTexts(picture);
 }
 

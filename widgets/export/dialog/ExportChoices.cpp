@@ -3,6 +3,7 @@
 
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/export/Export.h"
 #include "widgets/scene/frame/EventBook.h"
 #include "widgets/text/Catalogue.h"
 
@@ -127,11 +128,9 @@ void ExportChoices::listMoments() {
     constexpr raft::Time kJustBefore = 2'000;
     const raft::BranchHistory& history = session_.timeline().history();
     const auto add = [&](const QString& name, const QString& words, raft::EventIndex events) {
-        const QString shown =
-            words.size() > kLongestLabel ? words.left(kLongestLabel - 1) + QStringLiteral("…") : words;
         const double seconds = static_cast<double>(history.timeAfter(events)) / 1e6;
         //: A moment of the run, and its time in seconds
-        const QString label = tr("%1 · %2 s").arg(shown, QLocale().toString(seconds, 'f', 3));
+        const QString label = tr("%1 · %2 s").arg(words, QLocale().toString(seconds, 'f', 3));
         moments_.push_back({name, label, {events}, {events}});
     };
     add(QStringLiteral("beginning"), tr("Beginning"), 0);
@@ -145,8 +144,9 @@ void ExportChoices::listMoments() {
     }
     for (const raft::Bookmark* bookmark : session_.timeline().tree().captions()) {
         const QString caption = QString::fromStdString(bookmark->caption);
+        const QString shown = caption.size() > kLongestLabel ? caption.left(kLongestLabel - 1) + QChar(u'…') : caption;
         if (bookmark->events <= session_.shown())
-            add(QStringLiteral("caption ") + caption, caption, bookmark->events);
+            add(QStringLiteral("caption ") + caption, shown, bookmark->events);
     }
     std::ranges::stable_sort(moments_, {}, [](const ListedMoment& each) { return each.place.events; });
     add(QStringLiteral("present"), tr("This moment"), session_.events());
@@ -233,9 +233,8 @@ bool ExportChoices::isSeries() const {
 
 bool ExportChoices::hasSteps() const {
     const ExportSettings all = settings();
-    const bool tellsStory = kind() != ExportKind::video || all.videoContent != VideoContent::everything;
-    return isRun_ && kind() != ExportKind::data && !showsOneMoment() && !all.showsCharts &&
-           all.each == ExportEach::bookmark && tellsStory;
+    return isRun_ && !showsOneMoment() &&
+           (kind() == ExportKind::page || tellsStory(all, QLatin1String(isSeries() ? "%d." : "a.") + ending()));
 }
 
 ExportChoices::Values ExportChoices::valuesOf(const ExportOption& option) const {
@@ -302,7 +301,6 @@ ExportSettings ExportChoices::settingsFrom(bool (ExportChoices::*counts)(const E
 void ExportChoices::fillStretch(ExportSettings& settings) const {
     const raft::Timeline& timeline = session_.timeline();
     if (settings.branch == kAllBranches) {
-        settings.to = ExportPlace{timeline.history(raft::kMainBranch).known(), 0};
         return;
     }
     settings.branch = timeline.tree().nameOf(timeline.branch());
@@ -316,21 +314,24 @@ void ExportChoices::fillStretch(ExportSettings& settings) const {
         settings.from = from->beginning;
     if (const ListedMoment* preview = chosenIn("preview"))
         settings.preview = preview->place;
-    if (const ListedMoment* to = chosenIn("to"))
-        settings.to = to->place;
-    else
+    // A story finds its own end, as it does on the command line.
+    const bool findsEnd =
+        !session_.hidesFuture() && tellsStory(settings, QLatin1String(isSeries() ? "%d." : "a.") + ending());
+    if (const ListedMoment* to = chosenIn("to"); !to)
         settings.from = settings.to = ExportPlace{session_.events(), session_.cluster().now()};
+    else if (to != &moments_.back() || !findsEnd)
+        settings.to = to->place;
 }
 
 ExportSettings ExportChoices::settings() const {
     ExportSettings settings = settingsFrom(&ExportChoices::isOffered);
-    if (isRun_)
-        fillStretch(settings);
     if (!settings.theme && (kind() == ExportKind::video || kind() == ExportKind::picture || kind() == ExportKind::deck))
         settings.theme = view_.theme().kind;
     // On the command line, a length alone means every event.
     if (settings.length && !settings.videoContent)
         settings.videoContent = VideoContent::story;
+    if (isRun_)
+        fillStretch(settings);
     return settings;
 }
 

@@ -106,6 +106,7 @@ raft::Expected<void> complete(PlannedExport& plan, const ExportProgress& goesOn)
     const QString name = QLatin1String(plan.isSeries ? "%d." : "a.") + QLatin1String(plan.format.ending);
     if (auto prepared = prepareExport(plan.subject, plan.settings, name); !prepared)
         return prepared;
+    plan.settings.endsOnOutcome = plan.hasSteps && tellsStory(plan.settings, name);
     const bool hasSlides = showsSlides(plan.subject, plan.settings, name);
     if (std::holds_alternative<raft::Scenario>(plan.subject))
         return openRun(plan, goesOn).and_then([&] {
@@ -133,7 +134,7 @@ std::optional<std::size_t> PlannedExport::frameOf(const ExportedStep& step) cons
         return std::nullopt;
     const scene::VideoScript& video = clips.all.front().script;
     for (std::size_t i = 1; i < video.frames.size(); ++i) {
-        if (video.frames[i].text != video.frames[i - 1].text && source->momentOf(video, i) == step.moment)
+        if (video.texts[video.frames[i].text - 1].main == step.text && source->momentOf(video, i) == step.moment)
             return i;
     }
     return std::nullopt;

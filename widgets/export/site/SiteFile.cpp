@@ -154,7 +154,7 @@ constexpr std::pair<const char*, const char*> kWords[]{
     {"fewerServers", QT_TRANSLATE_NOOP("text", "Start again with one server less")},
     {"moreServers", QT_TRANSLATE_NOOP("text", "Start again with one more server")},
     {"serverCount", QT_TRANSLATE_NOOP("text", "%1 servers")},
-    {"newCluster", QT_TRANSLATE_NOOP("text", "This is a new run. Your last one is kept in the library.")},
+    {"runKept", QT_TRANSLATE_NOOP("text", "This is a new run. Your last one is kept in the library.")},
     {"oneServer", QT_TRANSLATE_NOOP("text", "1 server")},
     {"noSteps", QT_TRANSLATE_NOOP("text", "Elections, commands and faults are listed here as they happen.")},
     {"notSent", QT_TRANSLATE_NOOP("text", "The command was not sent, because there is no leader.")},

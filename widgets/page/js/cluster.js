@@ -37,7 +37,7 @@ export function showSize() {
     const made = button(sign, () => {
       const isChanged = Boolean(site.visitNow()?.isChanged);
       begin({ ...cluster, servers }, !isChanged);
-      if (isChanged) notice(say("newCluster"));
+      if (isChanged) notice(say("runKept"));
     });
     made.setAttribute("aria-label", say(name));
     made.disabled = servers < 1 || servers > mostServers;

@@ -59,6 +59,10 @@ std::string proposedTitle(const std::string& fileName, const raft::Timeline& tim
     const auto has = [&](std::uint16_t mark) {
         return !timeline.present().hasGuests() && timeline.history().previous(events, raft::EventFilter{mark});
     };
+    const raft::Cluster end = timeline.history().stateAfter(std::min(events, timeline.history().known()));
+    const auto hasChanged = [](const raft::Host& host) { return host.server.state().configurationIndex > 0; };
+    if (has(raft::mark::kCommit) && std::any_of(end.hosts().begin(), end.hosts().end(), hasChanged))
+        return words.say(QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster"));
     if (has(raft::mark::kCut))
         return words.say(QT_TRANSLATE_NOOP("text", "Raft with a broken network"));
     if (has(raft::mark::kCommit))

@@ -75,6 +75,8 @@ struct Beat {
     double moves = 0;
     /// The last event count at which the text is true.
     raft::EventIndex until = raft::kNoEvent;
+    /// The event count from which the next text stands there, because it tells what moves.
+    raft::EventIndex nextFrom = raft::kNoEvent;
 };
 
 /// A stretch between two texts in which messages travel, or nothing new happens.
@@ -405,13 +407,24 @@ private:
             const double reading = readingTimeOf(beat.text);
             const bool endsEarly = i + 1 < beats_.size() && beat.until != raft::kNoEvent &&
                                    history_.timeAfter(beat.until + 1) < history_.timeAfter(beats_[i + 1].events);
-            beat.still = times * std::max(std::min(reading, kStill), reading - (endsEarly ? 0 : share) * beat.moves);
+            const double after = endsEarly || beat.nextFrom != raft::kNoEvent ? 0 : share * beat.moves;
+            beat.still = times * std::max(std::min(reading, kStill), reading - after);
         }
     }
-    [[nodiscard]] double usualSpeed() const { return showsTimers_ ? kSlowMessages : kOpeningSpeed; }
+    [[nodiscard]] double usualSpeed() const { return fillsGaps() ? kOpeningSpeed : kSlowMessages; }
     /// Slow messages leave time to read on.
-    [[nodiscard]] double usualOverlap() const { return showsTimers_ ? 0.5 : 0; }
+    [[nodiscard]] double usualOverlap() const { return fillsGaps() ? 0 : 0.5; }
+    /// The text of a commit begins when its command is sent. Otherwise the command would travel under another text.
+    raft::EventIndex earlyTextAfter(std::size_t beat) const {
+        if (fillsGaps() || beat + 1 == beats_.size() || beats_[beat + 1].events == 0 ||
+            (history_.record(beats_[beat + 1].events - 1).marks & raft::mark::kCommit) == 0)
+            return raft::kNoEvent;
+        const auto sent = history_.previous(beats_[beat + 1].events, {raft::mark::kClient});
+        return sent && *sent >= beats_[beat].events ? *sent + 1 : raft::kNoEvent;
+    }
     void prepare() {
+        for (std::size_t i = 0; i < beats_.size(); ++i)
+            beats_[i].nextFrom = earlyTextAfter(i);
         pieces_.clear();
         for (std::size_t i = 0; i < beats_.size(); ++i)
             pieces_.push_back(i + 1 < beats_.size() ? piecesOf(beats_[i].events, beats_[i + 1].events)
@@ -447,11 +460,13 @@ private:
              least = lightest())
             beats_.erase(least);
         prepare();
-        if (length() > longest) {
+        if (length() > longest && !fillsGaps()) {
+            // Messages hurry only if reading while they move is not enough.
+            reach(longest, kBriefMove, kLongestMove, [this](double most) { hurry(most); });
+        } else if (length() > longest) {
             reach(longest, -kFastMessages, -usualSpeed(), [this](double speed) { setMoves(-speed); });
             if (length() > longest)
-                reach(longest, fillsGaps() ? kShortestMove : kBriefMove, kLongestMove,
-                      [this](double most) { setMoves(speed_, most); });
+                reach(longest, kShortestMove, kLongestMove, [this](double most) { setMoves(speed_, most); });
             if (length() > longest)
                 reach(longest, -1, -usualOverlap(), [this](double share) { setStills(-share); });
         } else if (length() < plan_.shortest) {
@@ -463,11 +478,14 @@ private:
     /// The seconds that the present texts need. A step is worth some haste; what only fills a gap is not.
     double neededLength() {
         prepare();
-        if (!fillsGaps()) {
-            setMoves(kFastMessages, kBriefMove);
-            setStills(1);
-        }
+        if (!fillsGaps())
+            hurry(kBriefMove);
         return length();
+    }
+    /// Gives each way between two texts at most this many seconds, and lets the reading go on meanwhile.
+    void hurry(double most) {
+        setMoves(usualSpeed(), most);
+        setStills(1);
     }
     std::vector<Beat>::iterator lightest() {
         auto found = beats_.end();
@@ -492,8 +510,8 @@ private:
             addFrame(static_cast<double>(script_.frames.size()) >= settled);
     }
     void play() {
-        // A glimpse of the election before it begins would be taken for a part of the run.
-        timeline_.seek(showsTimers_ && !plan_.opensThere ? begin_ : plan_.preview);
+        // Without an author's word about it, a glimpse of a later moment would be taken for the beginning.
+        timeline_.seek(fillsGaps() || plan_.opensThere ? plan_.preview : beats_.front().events);
         script_.texts.push_back({plan_.title, {}});
         stay(opening_, 0);
         for (std::size_t i = 0; i < beats_.size(); ++i) {
@@ -504,9 +522,13 @@ private:
                 move(i);
         }
     }
-    /// Plays what happens until the next text. If there is no time for all of it, leaves out the middle.
+    /// Plays what happens until the next text. If there is no time for all of it, it plays faster, and beyond that
+    /// leaves out the middle.
     void move(std::size_t beat) {
         const raft::EventIndex end = beats_[beat + 1].events;
+        const double usual = speed_;
+        while (!fillsGaps() && speed_ < kFastMessages && movesAfter(beat, speed_) > beats_[beat].moves + 1e-6)
+            speed_ = std::min(kFastMessages, 1.05 * speed_);
         const double whole = movesAfter(beat, speed_);
         const double skips = whole - beats_[beat].moves;
         const double skipsFrom = skips > 1e-6 ? beats_[beat].moves * kBeginning : whole;
@@ -516,8 +538,11 @@ private:
             const double at = std::max(0.0, static_cast<double>(script_.frames.size()) / plan_.rate - begin);
             goTo(timeIn(pieces_[beat], at < skipsFrom ? at : at + skips), end);
             addFrame();
-            script_.frames.back().isSilent = timeline_.moment().events > beats_[beat].until;
+            const bool hasNextText = timeline_.moment().events >= beats_[beat].nextFrom;
+            script_.frames.back().text += hasNextText ? 1 : 0;
+            script_.frames.back().isSilent = !hasNextText && timeline_.moment().events > beats_[beat].until;
         }
+        speed_ = usual;
     }
     /// The moment after this many seconds of these pieces.
     [[nodiscard]] raft::Time timeIn(const std::vector<Piece>& pieces, double seconds) const {

@@ -39,7 +39,7 @@ struct ScriptPlan {
     bool beginsThere = false;
     /// The moment shown behind the opening title.
     raft::EventIndex preview = 0;
-    /// Whether the user has chosen that moment. Otherwise the video of an election opens with its beginning.
+    /// Whether the user has chosen that moment. Otherwise only a video of captions opens with it.
     bool opensThere = false;
     std::string title;
     /// Frames per second.

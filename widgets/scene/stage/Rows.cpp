@@ -180,7 +180,9 @@ private:
     void drawParting(double y) {
         const Stroke stroke = partingStroke(theme_, layout_.sizes);
         ground_.show({Subject::partition, 0, 0, 0});
-        ground_.line({layout_.area.x, y}, {rows_.lanes.right(), y}, stroke);
+        // In a figure, an arrow between two rows of one side must not seem to cross the partition.
+        if (!facts_.hasArrows)
+            ground_.line({layout_.area.x, y}, {rows_.lanes.right(), y}, stroke);
         ground_.line({geometry_.cells.x, y}, {layout_.area.right(), y}, stroke);
     }
 
@@ -188,7 +190,8 @@ private:
         const Rect row{0, y - geometry_.rowGap() / 2, canvas_.size.width, geometry_.rowStep};
         if (const std::size_t side = facts_.sideOf(fact.id); side > 0) {
             ground_.show({Subject::side, 0, 0, side});
-            ground_.box(row.intersected({0, 0, canvas_.size.width, canvas_.size.height}), 0, theme_.shade);
+            const double left = facts_.hasArrows ? rows_.lanes.right() : 0;
+            ground_.box(row.intersected({left, 0, canvas_.size.width - left, canvas_.size.height}), 0, theme_.shade);
         }
         if (!frame_.options.pointsAt(tailId(fact.id)))
             return;

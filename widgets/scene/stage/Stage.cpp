@@ -69,9 +69,12 @@ public:
         for (const ClientSeat& seat : layout_.clients)
             picture.hits.push_back({seat.place, kServerRank, idOf(seat)});
         // Of two in one place, the first is hit.
-        std::for_each(drawn_.rbegin(), drawn_.rend(), [&picture](const DrawnMessage& drawn) {
-            picture.hits.push_back({Disc{drawn.pose.center, std::max(kSmallestHit / 2, drawn.reach)}, kMessageRank,
-                                    messageId(drawn.fact->id)});
+        std::for_each(drawn_.rbegin(), drawn_.rend(), [&](const DrawnMessage& drawn) {
+            // A reply travels beside its link, and must not take a click that is meant for the link.
+            const bool isBesideLink = !layout_.rows && drawn.fact->isReply();
+            const double reach = isBesideLink ? std::min(drawn.reach, 0.75 * layout_.sizes.track) : drawn.reach;
+            picture.hits.push_back(
+                {Disc{drawn.pose.center, std::max(kSmallestHit / 2, reach)}, kMessageRank, messageId(drawn.fact->id)});
         });
         return picture;
     }

@@ -370,7 +370,8 @@ private:
             for (double x = layout_.area.left() + 4; x + size.width <= layout_.area.right() + 1; x += step) {
                 const Rect place{x, y, size.width, size.height};
                 const bool isNearer = !best || distance(place.nearest(to), to) < distance(best->nearest(to), to) - 1;
-                if (isNearer && (!wanted || wanted(place)) && layout_.isClear(place, 2) && isUntaken(place))
+                // `wanted` can be slow.
+                if (isNearer && layout_.isClear(place, 2) && isUntaken(place) && (!wanted || wanted(place)))
                     best = place;
             }
         }
@@ -383,24 +384,26 @@ private:
     /// Whether a place lies entirely on a side: in the shade if its servers are, and with more than two sides also next
     /// to one of them.
     bool isIn(std::size_t side, const Rect& place) const {
+        if (facts_.sides.size() > 2 && facts_.sideOf(nearestSeat(place.center()).id) != side)
+            return false;
         const std::array corners{Point{place.left(), place.top()}, Point{place.right(), place.top()},
                                  Point{place.left(), place.bottom()}, Point{place.right(), place.bottom()},
                                  place.center()};
         const bool isOnIt =
             std::all_of(corners.begin(), corners.end(), [&](Point p) { return division_.isShaded(p) == (side > 0); });
-        return isOnIt && (facts_.sides.size() == 2 || isBeside(side, place));
+        return isOnIt && (facts_.sides.size() == 2 || isBesideServer(place));
     }
 
-    /// Whether the server nearest to a place is on this side, and no line between the sides is in between or runs
-    /// through the place.
-    bool isBeside(std::size_t side, const Rect& place) const {
+    const Seat& nearestSeat(Point place) const {
+        return *std::min_element(layout_.seats.begin(), layout_.seats.end(), [&](const Seat& a, const Seat& b) {
+            return distance(a.center, place) < distance(b.center, place);
+        });
+    }
+
+    /// Whether no line between the sides runs through a place, or between it and the nearest server.
+    bool isBesideServer(const Rect& place) const {
         const Point middle = place.center();
-        const Seat& nearest =
-            *std::min_element(layout_.seats.begin(), layout_.seats.end(), [&](const Seat& a, const Seat& b) {
-                return distance(a.center, middle) < distance(b.center, middle);
-            });
-        if (facts_.sideOf(nearest.id) != side)
-            return false;
+        const Seat& nearest = nearestSeat(middle);
         const std::array ways{std::pair(middle, nearest.center), std::pair(Point{place.left(), middle.y}, middle),
                               std::pair(Point{place.right(), middle.y}, middle)};
         return std::none_of(division_.lines.begin(), division_.lines.end(), [&](const std::vector<Point>& line) {
@@ -442,7 +445,7 @@ private:
             const Size room{first + (isWhole ? size * 0.5 + second : 0), size * 1.15};
             const auto isOnSide = [&](const Rect& each) { return isIn(number, each.grown(4)); };
             auto place =
-                nearestClear(room, end, [&](const Rect& each) { return isOnSide(each) && !isAmongMessages(each); });
+                nearestClear(room, end, [&](const Rect& each) { return !isAmongMessages(each) && isOnSide(each); });
             if (!place)
                 place = nearestClear(room, end, isOnSide);
             if (!place)

@@ -189,7 +189,8 @@ void CardView::press(std::size_t button) {
 void CardView::settle() {
     constexpr int kGap = 8;
     const QRect room = parentWidget()->rect().adjusted(kGap / 2, kGap / 2, -kGap / 2, -kGap / 2);
-    const auto costOf = [this](const QRect& place) {
+    const QList<QRect> things = servers_ + QList{anchor_};
+    const auto costOf = [&](const QRect& place) {
         const auto covered = [&place](const QRect& other) {
             const QRect both = place.adjusted(-kGap, -kGap, kGap, kGap) & other;
             return static_cast<double>(both.width()) * both.height();
@@ -198,9 +199,14 @@ void CardView::settle() {
         const QPoint nearest(std::clamp(middle.x(), place.left(), place.right()),
                              std::clamp(middle.y(), place.top(), place.bottom()));
         double cost =
-            100 * covered(anchor_) + 4 * QLineF(middle, nearest).length() + QLineF(middle, place.center()).length();
-        for (const QRect& server : servers_)
-            cost += 20 * covered(server);
+            2 * covered(anchor_) + 4 * QLineF(middle, nearest).length() + QLineF(middle, place.center()).length();
+        // The corners of a disc's square may be covered, if there is no better place.
+        for (const QRect& server : things) {
+            const QPoint closest(std::clamp(server.center().x(), place.left(), place.right()),
+                                 std::clamp(server.center().y(), place.top(), place.bottom()));
+            const double depth = server.height() / 2.0 + 2 - QLineF(server.center(), closest).length();
+            cost += covered(server) + 2'000 * std::max(0.0, depth);
+        }
         return cost;
     };
     QRect best(room.topLeft(), size());

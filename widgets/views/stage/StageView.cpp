@@ -136,6 +136,13 @@ bool StageView::openCard(const scene::Id& thing, QPoint place) {
     QList<QRect> servers;
     for (const scene::Id& each : things(scene::Subject::server))
         servers += placeOf(each);
+    // The stage's own box about a message stays in sight, too.
+    for (const scene::Primitive& each : picture().layers.back().primitives) {
+        const scene::Rect box = scene::bounds(each);
+        if (each.id.subject == scene::Subject::opened && std::holds_alternative<scene::Box>(each.shape))
+            servers += QRectF(viewport_.toView({box.left(), box.top()}), viewport_.toView({box.right(), box.bottom()}))
+                           .toAlignedRect();
+    }
     tip_->dismiss();
     return card_->open(thing, thing.subject == scene::Subject::link ? QRect(place, QSize(1, 1)) : placeOf(thing),
                        servers);

@@ -219,7 +219,7 @@ class InBothBrowsers(Phone):
             visited.append(int(self.js("location.hash").removeprefix("#lesson=")))
             title = self.text("#runTitle")
             # Back leads to the first page in each lesson, and not to the lesson before.
-            self.tap("All lessons")
+            self.tap("Library")
             self.tap("(Start|Continue): " + re.escape(title) if visited[-1] < 17 else "Raft in five")
             if visited[-1] >= 17:
                 self.phone.travel(-1)
@@ -253,7 +253,7 @@ class InBothBrowsers(Phone):
         chance = random.Random(2)
         self.open()
         self.js(f"raftarium.open({json.dumps(BUSY)})")
-        tabs = ["Why", "Server", "Logs", "Figure 2", "Safety", "Clients", "Space-time"]
+        tabs = ["Events", "Why", "Server", "Logs", "Figure 2"]
         # Aimed once: no button may move afterwards.
         places = {name: self.box(name) for name in ["Play", "One event forward", "One event back", "Speed", "Actions", *tabs]}
         is_playing = f"Boolean({BOX}('^Pause$'))"
@@ -472,6 +472,7 @@ class InChromium(InBothBrowsers):
     def test_an_answer_in_the_rows_plays_its_proof(self):
         self.open("#scenario=figure-7", LAPTOP)
         self.tap("S1, ")
+        self.tap("More actions")
         self.tap("Who could win")
         self.tap(r"Could d win\? Yes")
         self.assertEqual(self.js("raftarium.branch"), "d wins")
@@ -574,7 +575,7 @@ class InChromium(InBothBrowsers):
     def test_undo_and_redo_are_behind_the_actions(self):
         self.open("#scenario=first-election&event=20")
         self.tap("S2, ")
-        self.tap("Stop S2")
+        self.tap("Stop$")
         for name, is_stopped in (("Undo", False), ("Redo", True)):
             self.tap("Actions")
             self.tap(name)

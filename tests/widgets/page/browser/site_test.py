@@ -370,7 +370,7 @@ class SiteTest(BrowserTest):
 
     def test_it_lives_in_a_frame_that_lets_it_keep_nothing(self):
         outer = self.folder / "course.html"
-        outer.write_text('<!DOCTYPE html><iframe sandbox="allow-scripts" width="1000" height="700" src="raftarium.html"></iframe>')
+        outer.write_text('<!DOCTYPE html><iframe sandbox="allow-scripts" width="1000" height="700" src="raftarium.html#library"></iframe>')
         self.resize(*LAPTOP)
         self.browser.get(outer.as_uri())
         self.browser.switch_to.frame(0)
@@ -390,7 +390,7 @@ class SiteTest(BrowserTest):
 
     def test_a_link_holds_a_run_of_200_actions(self):
         address = f"http://127.0.0.1:{self.server.server_port}/raftarium.html"
-        self.browser.get(address)
+        self.browser.get(address + "#library")
         self.browser.execute_async_script("const done = arguments[0]; raftarium.ready.then(done, done)")
         self.button("New cluster").click()
         self.browser.find_element(By.CSS_SELECTOR, "#detail .usual").click()
@@ -741,7 +741,7 @@ class SiteTest(BrowserTest):
                 x, y = self.place("S2, ")
                 touch({"type": "touchStart", "touchPoints": [{"x": x, "y": y}]})
                 touch({"type": "touchEnd", "touchPoints": []})
-                self.button("Stop S2").click()
+                self.browser.find_element(By.XPATH, "//*[@id='menu']/button[.='Stop']").click()
                 self.assertTrue(self.js("raftarium.state().servers[1].stopped"))
                 if size != LAPTOP:
                     self.browser.find_element(By.ID, "more").click()
@@ -772,6 +772,7 @@ class SiteTest(BrowserTest):
         before = self.js("raftarium.hash()")
         (x1, y1), (x2, y2) = self.place("S1, "), self.place("S2, ")
         self.click((x1 + x2) / 2, (y1 + y2) / 2)
+        self.button("More actions").click()
         self.button("Cut S1–S2, one way").click()
         self.assertNotEqual(self.js("raftarium.hash()"), before)
         self.button("Undo").click()
@@ -780,7 +781,7 @@ class SiteTest(BrowserTest):
         self.assertIn("Stop S2", self.menu_of("client C1"))
         self.assertIn("Duplicate this message", self.menu_of("AppendEntries"))
         count = len(self.js("raftarium.state().inFlight"))
-        self.button("Drop this message").click()
+        self.button("Drop").click()
         self.assertEqual(len(self.js("raftarium.state().inFlight")), count - 1)
 
     def test_what_it_saves_is_the_run_for_the_program(self):
@@ -849,6 +850,7 @@ class SiteTest(BrowserTest):
 
     def ask_who_could_win(self):
         self.menu_of("S2, ")
+        self.button("More actions").click()
         self.button("Who could win the next election?").click()
 
     def to_last_caption(self):
@@ -862,10 +864,11 @@ class SiteTest(BrowserTest):
         self.browser.get_log("browser")
         before = self.js("raftarium.hash()")
         self.press("2")
-        for _ in range(20):
-            if not self.browser.switch_to.active_element.text.startswith("Who could win"):
-                self.press(Keys.ARROW_DOWN)
-        self.press(Keys.ENTER)
+        for wanted in ("More actions", "Who could win"):
+            for _ in range(20):
+                if not self.browser.switch_to.active_element.text.startswith(wanted):
+                    self.press(Keys.ARROW_DOWN)
+            self.press(Keys.ENTER)
         self.assertEqual(len(self.claims()), 4)
         self.assertGreater(self.js("watched.reports"), 1)
         self.assertEqual(self.js("watched.alive.size"), 0)
