@@ -29656,5 +29656,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Changing the members of a Raft cluster</source>
         <translation>Die Mitglieder eines Raft-Clusters ändern</translation>
     </message>
+    <message>
+        <source>%1 begins a joint configuration.</source>
+        <translation>%1 beginnt eine gemeinsame Konfiguration.</translation>
+    </message>
 </context>
 </TS>

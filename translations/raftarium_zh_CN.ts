@@ -29625,5 +29625,9 @@ Click to go to the event that wrote it.</source>
         <source>Changing the members of a Raft cluster</source>
         <translation>变更 Raft 集群的成员</translation>
     </message>
+    <message>
+        <source>%1 begins a joint configuration.</source>
+        <translation>%1 开始联合配置。</translation>
+    </message>
 </context>
 </TS>

@@ -73,8 +73,8 @@ int importanceOf(Kind kind) {
     case Kind::stuck:
     case Kind::overwritten:
     case Kind::noMajority:
-        return 7;
     case Kind::leader:
+        return 7;
     case Kind::read:
     case Kind::configuration:
         return 6;
@@ -311,6 +311,13 @@ Steps withOneStepPerEvent(const Steps& steps) {
         // A change of members is the cause of what follows, like any other action.
         StoryStep all =
             joined(run, kind == Kind::configuration && run.front().kind == Kind::action ? Kind::action : kind);
+        // The action has said who joins or leaves.
+        if (run.size() == 2 && all.kind == Kind::action && run.back().text.source == kBeginsJoint) {
+            Text joint = run.back().text;
+            joint.source = QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration.");
+            all.text = run.front().text;
+            addSentences(all.text, std::move(joint));
+        }
         // Behind another command's commit, "It was never committed" would be taken for that command.
         if (run.size() == 2 && run.front().kind == Kind::committed && run.back().kind == Kind::lost) {
             all.text = run.front().text;

@@ -33,9 +33,13 @@ std::pair<raft::EventIndex, raft::EventIndex> exportedPartOf(ExportSource& sourc
 /// The event of the outcome that shows most of what is going on: two leaders, a split vote, logs that differ.
 raft::EventIndex turningPointOf(const Story& story, const raft::Timeline& timeline, raft::BranchId branch) {
     std::vector<raft::EventIndex> moments;
-    for (const raft::StoryStep& step : story) {
-        if (step.isOutcome())
-            moments.push_back(step.event + 1);
+    // What comes before the first action only sets the scene.
+    auto first = std::ranges::find(story, raft::StoryKind::action, &raft::StoryStep::kind);
+    if (std::none_of(first, story.end(), std::mem_fn(&raft::StoryStep::isOutcome)))
+        first = story.begin();
+    for (auto step = first; step != story.end(); ++step) {
+        if (step->isOutcome())
+            moments.push_back(step->event + 1);
     }
     const auto isViolation = [](const raft::StoryStep& step) { return step.kind == raft::StoryKind::violation; };
     if (const auto broken = std::ranges::find_if(story, isViolation); broken != story.end())

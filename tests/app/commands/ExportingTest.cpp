@@ -169,7 +169,7 @@ TEST_F(ExportingTest, TheDialogAndTheCommandLineWriteTheSameFiles) {
     const QByteArray last = QByteArray::number(static_cast<qulonglong>(session().events()));
     const std::tuple<ExportPurpose, const char*, QStringList> rows[] = {
         {ExportPurpose::page, "page.html", {}},
-        {ExportPurpose::paper, "picture.png", {"--from", "#" + last, "--panels", "stage", "--size", "slide"}},
+        {ExportPurpose::paper, "picture.png", {"--from", "#" + last, "--to", "#" + last, "--panels", "stage", "--size", "slide"}},
         {ExportPurpose::slides, "deck.pptx", {"--stills"}},
         {ExportPurpose::data, "events.csv", {}}};
     for (const auto& [kind, name, options] : rows) {
@@ -184,7 +184,7 @@ TEST_F(ExportingTest, TheDialogAndTheCommandLineWriteTheSameFiles) {
         EXPECT_TRUE(status().contains(QLatin1String(name))) << status().toStdString();
 
         const QStringList arguments{"export", path("run.raft"), "-o", path("other") + name, "--branch", "main"};
-        const auto command = parseCommandLine(arguments + QStringList{"--to", "#" + last} + options);
+        const auto command = parseCommandLine(arguments + options);
         ASSERT_TRUE(command.has_value()) << command.error().message();
         const auto& said = std::get<ExportArguments>(*command);
         const auto scenario = loadScenario(said.settings.source);

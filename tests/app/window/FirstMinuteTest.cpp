@@ -14,6 +14,7 @@ namespace raftarium {
 class FirstMinute : public WindowTest {
 protected:
     void SetUp() override {
+        QStandardPaths::setTestModeEnabled(true);
         QSettings().clear();
         WindowTest::SetUp();
         window().resize(1366, 740);
