@@ -28620,7 +28620,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 ist schon Leader, also geschieht nichts.</translation>
     </message>
     <message>
-        <source>%1 does not take itself for a voter, so it starts no election.</source>
+        <source>%1 believes that it has no vote, so it starts no election.</source>
         <translation>%1 hält sich nicht für stimmberechtigt und beginnt deshalb keine Wahl.</translation>
     </message>
     <message>
@@ -28732,7 +28732,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 wird Leader in Term %2.</translation>
     </message>
     <message>
-        <source>%1 is paused, and still takes itself for the leader.</source>
+        <source>%1 is paused, and still believes that it leads.</source>
         <translation>%1 ist eingefroren und hält sich noch für den Leader.</translation>
     </message>
     <message>

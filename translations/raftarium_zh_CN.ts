@@ -28589,7 +28589,7 @@ Click to go to the event that wrote it.</source>
         <translation>%1 已经是领导者，所以什么也不会发生。</translation>
     </message>
     <message>
-        <source>%1 does not take itself for a voter, so it starts no election.</source>
+        <source>%1 believes that it has no vote, so it starts no election.</source>
         <translation>%1 不认为自己是投票成员，所以不发起选举。</translation>
     </message>
     <message>
@@ -28701,7 +28701,7 @@ Click to go to the event that wrote it.</source>
         <translation>%1 成为任期 %2 的领导者。</translation>
     </message>
     <message>
-        <source>%1 is paused, and still takes itself for the leader.</source>
+        <source>%1 is paused, and still believes that it leads.</source>
         <translation>%1 已暂停，仍以为自己是领导者。</translation>
     </message>
     <message>
@@ -29619,7 +29619,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 ends the joint configuration. From now on, it counts only the new voters.</source>
-        <translation>%1 结束联合配置。从现在起，它只计算新的投票者。</translation>
+        <translation>%1 结束联合配置。从现在起，它只计算新的投票成员。</translation>
     </message>
     <message>
         <source>Changing the members of a Raft cluster</source>

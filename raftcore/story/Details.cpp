@@ -64,7 +64,7 @@ const char* idleTimeoutText(const Telling& telling) {
     const auto obstacle = static_cast<ElectionObstacle>(idle->values[of::Why::cause]);
     return obstacle == ElectionObstacle::leads ? QT_TRANSLATE_NOOP("text", "%1 leads already, so nothing happens.")
            : obstacle == ElectionObstacle::notVoter
-               ? QT_TRANSLATE_NOOP("text", "%1 does not take itself for a voter, so it starts no election.")
+               ? QT_TRANSLATE_NOOP("text", "%1 believes that it has no vote, so it starts no election.")
                : QT_TRANSLATE_NOOP("text", "%1 cannot start an election now.");
 }
 

@@ -290,7 +290,7 @@ void Elections::win(const Telling& telling, const Seen& before) {
         const bool isKnown = !other.isGuest() || telling.cluster.isLive();
         if (leads(other) && isKnown && other.server.state().persistent.currentTerm < term)
             addSentences(text, {other.paused
-                                    ? QT_TRANSLATE_NOOP("text", "%1 is paused, and still takes itself for the leader.")
+                                    ? QT_TRANSLATE_NOOP("text", "%1 is paused, and still believes that it leads.")
                                     : QT_TRANSLATE_NOOP("text", "%1 has not heard of that, and still acts as leader."),
                                 {telling.cluster.nameOf(other.id())}});
     }

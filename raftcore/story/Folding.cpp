@@ -20,6 +20,9 @@ using Kind = StoryKind;
 using Steps = std::vector<StoryStep>;
 using StepRun = std::span<const StoryStep>;
 
+constexpr const char* kOneCommitted = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and it is committed.");
+constexpr const char* kSomeCommitted = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and they are committed.");
+
 Text firstSentenceOf(Text text) {
     text.next.clear();
     return text;
@@ -101,7 +104,7 @@ int importanceOf(Kind kind) {
 int importanceOf(const StoryStep& step) {
     if (step.text.source == kEndsJoint)
         return importanceOf(Kind::detail);
-    return step.text.source == kBeginsJoint ? importanceOf(Kind::committed) : importanceOf(step.kind);
+    return step.text.source == kBeginsJoint ? importanceOf(Kind::action) : importanceOf(step.kind);
 }
 
 /// The same for steps in their places: the first election only sets the scene, and the last step ends it.
@@ -201,8 +204,7 @@ StoryStep commandsAsOne(StepRun run, const Cluster& names) {
         all.kind = Kind::command;
         all.text = {isNamed ? kSent : QT_TRANSLATE_NOOP("text", "%1 gets commands, and stores them as %2."), arguments};
     } else if (sent == committed && isNamed && all.servers.size() == 1) {
-        all.text = counted(sent, QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and it is committed."),
-                           QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and they are committed."), arguments);
+        all.text = counted(sent, kOneCommitted, kSomeCommitted, arguments);
     } else {
         all.text =
             counted(committed, QT_TRANSLATE_NOOP("text", "%1 is committed."),
@@ -377,6 +379,10 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) 
     steps = withWholeElections(steps, isSubject);
     steps = withStuckCommandsAsOne(withWholeCommands(steps, end));
     return withOneStepPerEvent(withActionsAsOne(withRepairsAsOne(steps, end)));
+}
+
+bool tellsSendingAndCommit(const StoryStep& step) {
+    return step.text.next.empty() && (step.text.source == kOneCommitted || step.text.source == kSomeCommitted);
 }
 
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {

@@ -15,6 +15,9 @@ namespace raft {
 /// part. `end` gives the servers their names.
 std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end);
 
+/// Whether a folded step says only that commands are sent and committed.
+bool tellsSendingAndCommit(const StoryStep& step);
+
 /// Adds how things stand at the end, unless the last step has said all that matters.
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end);
 

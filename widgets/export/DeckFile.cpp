@@ -158,6 +158,8 @@ private:
         const ExportFormat& format = *formatOf(clipPath_);
         const int rate = show_.settings().rate.value_or(format.rate);
         Film film = show_.clip(position, rate);
+        // The poster shows the first frame before the clip, and the still shows the last one after it.
+        film.front().frames = film.back().frames = 1;
         // The title has no stage to begin with.
         if (show_.slides()[position - 1].text)
             film.erase(film.begin());

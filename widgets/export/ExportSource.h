@@ -36,6 +36,8 @@ struct ExportedStep {
     bool isTurn = false;
     /// Where there is no time for all steps, the one with the lowest number goes first; 0 for those that always stay.
     std::size_t rank = 0;
+    /// As in `scene::ScriptStep`.
+    bool tellsSending = false;
 
     [[nodiscard]] bool isShown() const { return tick.value_or(isProposed); }
 };

@@ -47,11 +47,16 @@ raft::EventIndex turningPointOf(const Story& story, const raft::Timeline& timeli
     return moments.empty() ? raft::kNoEvent : scene::mostInformativeMoment(timeline, branch, moments) - 1;
 }
 
+/// Whether the last step only says how things stand after an outcome. Where room is short, the outcome is the better
+/// end.
+bool endsTwice(const Story& story, const std::set<raft::EventIndex>& kept) {
+    return story.size() > kFewestPanels && story.back().kind == raft::StoryKind::standing &&
+           !kept.contains(story.back().event) && story[story.size() - 2].isOutcome();
+}
+
 /// A figure has the captions, and as many steps as there is room for beside them.
 void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, const ExportedSteps& captions) {
-    // A last panel that says how things stand would only repeat the picture of the outcome.
-    if (story.size() > kFewestPanels && story.back().kind == raft::StoryKind::standing &&
-        !kept.contains(story.back().event) && story[story.size() - 2].isOutcome())
+    if (endsTwice(story, kept))
         story.pop_back();
     std::size_t room = kMostPanels;
     for (const ExportedStep& caption : captions) {
@@ -74,6 +79,10 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     if (use == StepsFor::figure)
         shortenForFigure(proposed, kept, steps);
     std::map<raft::EventIndex, std::size_t> ranks;
+    if (endsTwice(proposed, kept)) {
+        ranks[proposed.back().event] = 1;
+        proposed.pop_back();
+    }
     for (const std::size_t position : raft::orderOfLeavingOut(proposed, kept))
         ranks.emplace(proposed[position].event, ranks.size() + 1);
     for (const raft::StoryStep& step : story) {
@@ -85,6 +94,7 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
             listed->rank = listed->isProposed ? ranks[step.event] : 0;
         }
         listed->isOfStory = proposes || !listed->isCaption;
+        listed->tellsSending = raft::tellsSendingAndCommit(step);
         listed->isTurn = proposes && step.event == turn;
     }
     std::ranges::stable_sort(steps, {}, [](const ExportedStep& each) { return each.moment.events; });

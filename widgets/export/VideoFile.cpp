@@ -41,6 +41,10 @@ constexpr int kMostTries = 5;
 /// The H.264 encoders, best first. Some distributions leave out x264 because of its patents.
 constexpr std::array kH264Encoders{"-c:v libx264 -preset veryfast -tune animation -crf 20", "-c:v libopenh264 -b:v 6M"};
 
+/// A deck has many short clips of flat colours. These settings take half the time, for clips that are a third larger.
+constexpr const char* kH264ForDecks =
+    "-c:v libx264 -preset veryfast -qp 20 -bf 0 -refs 1 -threads 1 -x264-params scenecut=0:weightp=0";
+
 /// Splits command-line options, none of which contains a space.
 QStringList optionsIn(const char* options) { return QString::fromLatin1(options).split(QLatin1Char(' ')); }
 
@@ -159,6 +163,7 @@ private:
         }
     }
 
+    [[nodiscard]] bool isInDeck() const { return formatOf(shown_)->kind == ExportKind::deck; }
     [[nodiscard]] bool goesOn() const { return progress_(share_); }
 
     [[nodiscard]] raft::Expected<void> writeText(const QString& path, const QByteArray& text) const {
@@ -183,7 +188,8 @@ private:
         const QStringList chapters =
             optionsIn("-f ffmetadata -i") + QStringList(chapters_) + optionsIn("-map_metadata 1");
         return (chapters_.isEmpty() ? QStringList() : chapters) + optionsIn(kColors) +
-               optionsIn(kH264Encoders.at(h264Encoder_)) + optionsIn("-movflags +faststart -f mp4");
+               optionsIn(h264Encoder_ == 0 && isInDeck() ? kH264ForDecks : kH264Encoders.at(h264Encoder_)) +
+               optionsIn("-movflags +faststart -f mp4");
     }
 
     raft::Expected<void> encode(const Film& video, const QSize& size, const QString& path) {
@@ -209,12 +215,11 @@ private:
             return made;
         if (++h264Encoder_ < kH264Encoders.size())
             return encode(video, size, path);
-        const bool isInDeck = formatOf(shown_)->kind == ExportKind::deck;
         return raft::failure(
             shown_.toStdString(), QT_TRANSLATE_NOOP("text", "this ffmpeg has no encoder for H.264"),
-            isInDeck ? QT_TRANSLATE_NOOP("text",
-                                         "export the deck without clips (--stills), or install an ffmpeg with libx264")
-                     : QT_TRANSLATE_NOOP("text", "export a .webm instead, or install an ffmpeg with libx264"));
+            isInDeck() ? QT_TRANSLATE_NOOP(
+                             "text", "export the deck without clips (--stills), or install an ffmpeg with libx264")
+                       : QT_TRANSLATE_NOOP("text", "export a .webm instead, or install an ffmpeg with libx264"));
     }
 
     raft::Expected<void> paint(const Film& video, const QSize& size, const QStringList& options, const QString& path) {

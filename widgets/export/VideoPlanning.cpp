@@ -80,7 +80,7 @@ scene::ScriptPlan proposedPlan(ExportSource& source, const ExportSettings& setti
     plan.adds = hasOnlyCaptions ? scene::ScriptAdds::whatCaptionsOmit : scene::ScriptAdds::opening;
     for (const ExportedStep& step : steps) {
         if (!hasOnlyCaptions && isHere(step) && step.isProposed && !step.text.empty())
-            plan.steps.push_back({step.moment.events, {step.text}, step.rank});
+            plan.steps.push_back({step.moment.events, {step.text}, step.rank, step.tellsSending});
     }
     plan.from = source.from();
     plan.to = source.to();
@@ -132,7 +132,7 @@ raft::Expected<scene::VideoScript> tickedScript(ExportSource& source, const Expo
     plan.steps.clear();
     for (const ExportedStep& step : *steps) {
         if (step.moment == source.moment(step.moment.events) && step.isShown() && !step.text.empty())
-            plan.steps.push_back({step.moment.events, {step.text}});
+            plan.steps.push_back({step.moment.events, {step.text}, 0, step.tellsSending && step.isOfStory});
     }
     if (plan.steps.empty())
         return noStepIsTicked();

@@ -7,6 +7,8 @@
 #include <QGuiApplication>
 #include <QScreen>
 
+#include "widgets/scene/frame/MessageFacts.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -16,6 +18,8 @@ namespace raftarium {
 
 /// The most time a tick may compute, in milliseconds, so that the window stays responsive at any speed.
 static constexpr int kTickBudget = 8;
+/// How long a frame of the routine stays, in milliseconds.
+static constexpr int kRoutineFrame = 33;
 /// The reached speed is averaged over this many seconds.
 static constexpr double kMeasured = 0.5;
 static constexpr double kMicroseconds = 1e6;
@@ -29,6 +33,13 @@ static int frameInterval() {
 
 /// True if no event is due only because a live server has not answered yet.
 static bool awaitsServer(const Session& session) { return session.live() && session.live()->replayTree().isBusy(); }
+
+/// Whether only timers and heartbeats move, and slowly. Nobody follows those, and a window may show them for hours.
+static bool showsRoutine(const Session& session, double speed) {
+    const auto isRoutine = [](const raft::InFlight& each) { return scene::isBeat(*each.message); };
+    return speed <= scene::kOpeningSpeed && !session.live() && !session.playback().hasGoal() &&
+           std::all_of(session.cluster().inFlight().begin(), session.cluster().inFlight().end(), isRoutine);
+}
 
 Player::Player(Session& session, QObject* parent) : QObject(parent), session_(session) {
     timer_.setTimerType(Qt::PreciseTimer);
@@ -100,6 +111,9 @@ void Player::measure(double seconds, double logicalSeconds, double wanted) {
 void Player::tick() {
     advance(static_cast<double>(clock_.nsecsElapsed()) / 1e9);
     clock_.restart();
+    const int interval = showsRoutine(session_, speed()) ? std::max(kRoutineFrame, frameInterval()) : frameInterval();
+    if (timer_.interval() != interval)
+        timer_.setInterval(interval);
 }
 
 /// Starts or stops the timer to match the state, and announces the change.

@@ -169,7 +169,9 @@ TEST_F(ExportingTest, TheDialogAndTheCommandLineWriteTheSameFiles) {
     const QByteArray last = QByteArray::number(static_cast<qulonglong>(session().events()));
     const std::tuple<ExportPurpose, const char*, QStringList> rows[] = {
         {ExportPurpose::page, "page.html", {}},
-        {ExportPurpose::paper, "picture.png", {"--from", "#" + last, "--to", "#" + last, "--panels", "stage", "--size", "slide"}},
+        {ExportPurpose::paper,
+         "picture.png",
+         {"--from", "#" + last, "--to", "#" + last, "--panels", "stage", "--size", "slide"}},
         {ExportPurpose::slides, "deck.pptx", {"--stills"}},
         {ExportPurpose::data, "events.csv", {}}};
     for (const auto& [kind, name, options] : rows) {

@@ -84,7 +84,7 @@ TEST_F(StepsOfExports, FiveActionsGiveShortExportsThatEndOnTheOutcome) {
         EXPECT_TRUE(panels.size() >= 3 && panels.size() <= 6) << panels.size();
         EXPECT_TRUE(std::ranges::any_of(panels, &ExportedStep::isTurn));
         EXPECT_EQ(steps().back().text, all.back().text);
-        EXPECT_EQ(textsOfGif().back(), all.back().text);
+        EXPECT_GE(gif().to, all[all.size() - 2].moment.events) << "the outcome, or how things stand after it";
     }
 }
 
@@ -97,9 +97,9 @@ TEST_F(StepsOfExports, AShorterVideoKeepsTheCausesOfWhatItTells) {
         SCOPED_TRACE(raft::listOf(told, "\n"));
 
         EXPECT_LT(told.size(), steps().size());
-        EXPECT_EQ(told.back(), texts().back());
+        EXPECT_TRUE(has(told, "caught up"));
         EXPECT_TRUE(has(told, "network splits"));
-        EXPECT_TRUE(!has(told, "caught up") || has(told, "network heals"));
+        EXPECT_TRUE(has(told, "network heals"));
         EXPECT_TRUE(!has(told, "x=2 is lost") || has(told, "sends x=2"));
     }
 }

@@ -14,35 +14,6 @@ namespace scene {
 
 namespace {
 
-MessageShape shapeOf(const raft::Message& message) {
-    switch (message.kind()) {
-    case raft::MessageKind::requestVote:
-        return MessageShape::requestVote;
-    case raft::MessageKind::preVote:
-        return MessageShape::preVote;
-    case raft::MessageKind::timeoutNow:
-        return MessageShape::timeoutNow;
-    case raft::MessageKind::appendEntries:
-        return message.isHeartbeat() ? MessageShape::heartbeat : MessageShape::appendEntries;
-    case raft::MessageKind::readIndex:
-        return MessageShape::readIndex;
-    case raft::MessageKind::installSnapshot:
-        return MessageShape::installSnapshot;
-    case raft::MessageKind::clientRequest:
-        return MessageShape::client;
-    case raft::MessageKind::requestVoteReply:
-    case raft::MessageKind::appendEntriesReply:
-    case raft::MessageKind::preVoteReply:
-    case raft::MessageKind::installSnapshotReply:
-    case raft::MessageKind::readIndexReply:
-    case raft::MessageKind::clientReply:
-        break;
-    }
-    return message.isUndecided() ? MessageShape::undecided
-           : message.isDenial()  ? MessageShape::denied
-                                 : MessageShape::granted;
-}
-
 /// Whether hiding heartbeats hides this message: a heartbeat, or a reply that only confirms one.
 Answer voteOf(const raft::ServerSet& granted, const raft::ServerSet& denied, raft::ServerId voter) {
     if (granted.contains(voter))
@@ -463,32 +434,6 @@ raft::ServerId shownLeader(const Frame& frame) {
         frame.selected && frame.selected->server != 0 ? frame.cluster.findHost(frame.selected->server) : nullptr;
     const bool leads = chosen != nullptr && !chosen->stopped && chosen->server.state().role == raft::Role::leader;
     return leads ? chosen->id() : frame.cluster.leader();
-}
-
-bool isBeat(const raft::Message& message) {
-    if (message.isHeartbeat())
-        return true;
-    const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body);
-    return reply != nullptr && reply->success && reply->matchIndex == reply->prevLogIndex;
-}
-
-MessageFact messageFact(const raft::InFlight& flight, raft::Time time) {
-    const raft::Message& message = *flight.message;
-    MessageFact fact;
-    fact.id = flight.id;
-    fact.from = message.from;
-    fact.to = message.to;
-    fact.term = message.term;
-    fact.shape = shapeOf(message);
-    fact.isClients = message.isClients();
-    fact.isVote =
-        message.kind() == raft::MessageKind::requestVoteReply || message.kind() == raft::MessageKind::preVoteReply;
-    if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
-        for (const raft::Entry& entry : append->entries)
-            fact.entries.push_back(entry.term);
-    }
-    fact.part = static_cast<double>(flight.partAt(time)) / raft::kCertain;
-    return fact;
 }
 
 std::vector<DefectFact> defectsIn(const raft::Cluster& cluster) {

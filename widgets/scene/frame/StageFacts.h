@@ -3,6 +3,7 @@
 
 #include "widgets/scene/frame/Frame.h"
 #include "widgets/scene/frame/Membership.h"
+#include "widgets/scene/frame/MessageFacts.h"
 
 #include <cstdint>
 #include <optional>
@@ -178,56 +179,6 @@ struct ClientFact {
     friend bool operator==(const ClientFact&, const ClientFact&) = default;
 };
 
-/// The kinds of glyphs for messages.
-enum class MessageShape : std::uint8_t {
-    requestVote,
-    preVote,
-    appendEntries,
-    heartbeat,
-    installSnapshot,
-    timeoutNow,
-    readIndex,
-    client,
-    granted,
-    denied,
-    undecided,
-};
-
-/// A message in flight.
-struct MessageFact {
-    std::uint64_t id = 0;
-    raft::ServerId from = 0;
-    raft::ServerId to = 0;
-    MessageShape shape = MessageShape::heartbeat;
-    raft::Term term = 0;
-    /// The terms of the entries it carries.
-    std::vector<raft::Term> entries;
-    /// How far it has travelled, from 0 to 1.
-    double part = 0;
-    /// Whether one end is a client.
-    bool isClients = false;
-    /// Its position in the queue of a paused server, from 1; 0 while in flight.
-    std::uint32_t queued = 0;
-    bool areTermsShown = true;
-    /// Whether it answers a request for a vote.
-    bool isVote = false;
-    /// In a figure, whether its arrow ends in a cross.
-    bool isLost = false;
-
-    bool isReply() const { return shape >= MessageShape::granted; }
-
-    friend bool operator==(const MessageFact&, const MessageFact&) = default;
-};
-
-/// A message that was lost for any reason but a cut link.
-struct LossFact {
-    MessageFact message;
-    /// From 0 (just lost) to 1 (no longer visible).
-    double faded = 0;
-
-    friend bool operator==(const LossFact&, const LossFact&) = default;
-};
-
 /// What is unusual about one direction of a link.
 struct WayFact {
     bool cut = false;
@@ -338,12 +289,6 @@ std::vector<DefectFact> defectsIn(const raft::Cluster& cluster);
 
 /// The entries that were lost a moment ago.
 std::vector<LostFact> lostFacts(const Frame& frame);
-
-/// Whether it is a heartbeat, or a reply that only confirms one.
-bool isBeat(const raft::Message& message);
-
-/// The message as the stage shows it at `time`.
-MessageFact messageFact(const raft::InFlight& flight, raft::Time time);
 
 /// The progress of the entry at `index` of a server's log, which must hold it. `committed` is the cluster's committed
 /// log.

@@ -69,6 +69,7 @@ struct Beat {
     SheetText text;
     /// As in `ScriptStep`.
     std::size_t rank = 0;
+    bool tellsSending = false;
     /// The seconds for which the picture stands still.
     double still = 0;
     /// The seconds for what happens until the next text.
@@ -140,7 +141,7 @@ private:
 
     bool addPlannedSteps() {
         for (const ScriptStep& step : plan_.steps)
-            beats_.push_back({step.events, step.text, step.rank == 0 ? 0 : step.rank + 1});
+            beats_.push_back({step.events, step.text, step.rank == 0 ? 0 : step.rank + 1, step.tellsSending});
         showsTimers_ = isAboutElections();
         begin_ = beats_.empty() ? plan_.from : beats_.front().events;
         if (plan_.adds == ScriptAdds::opening)
@@ -416,8 +417,7 @@ private:
     [[nodiscard]] double usualOverlap() const { return fillsGaps() ? 0 : 0.5; }
     /// The text of a commit begins when its command is sent. Otherwise the command would travel under another text.
     raft::EventIndex earlyTextAfter(std::size_t beat) const {
-        if (fillsGaps() || beat + 1 == beats_.size() || beats_[beat + 1].events == 0 ||
-            (history_.record(beats_[beat + 1].events - 1).marks & raft::mark::kCommit) == 0)
+        if (beat + 1 == beats_.size() || !beats_[beat + 1].tellsSending)
             return raft::kNoEvent;
         const auto sent = history_.previous(beats_[beat + 1].events, {raft::mark::kClient});
         return sent && *sent >= beats_[beat].events ? *sent + 1 : raft::kNoEvent;
