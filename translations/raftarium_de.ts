@@ -29660,5 +29660,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%1 begins a joint configuration.</source>
         <translation>%1 beginnt eine gemeinsame Konfiguration.</translation>
     </message>
+    <message>
+        <source>holds entry %1</source>
+        <translation>hat Eintrag %1</translation>
+    </message>
 </context>
 </TS>

@@ -29629,5 +29629,9 @@ Click to go to the event that wrote it.</source>
         <source>%1 begins a joint configuration.</source>
         <translation>%1 开始联合配置。</translation>
     </message>
+    <message>
+        <source>holds entry %1</source>
+        <translation>持有条目 %1</translation>
+    </message>
 </context>
 </TS>

@@ -179,6 +179,10 @@ SpaceTimeReader::EventLabel SpaceTimeReader::labelOf(const raft::Because& becaus
     case raft::Reason::commandAppended:
         return {4, {QT_TRANSLATE_NOOP("text", "appends %1"), {entry(raft::of::NewEntry::index)}}};
     case raft::Reason::entriesAppended:
+        // A bare index would be read as a value.
+        if (const std::string index = raft::number(because.values[raft::of::Range::last]);
+            entry(raft::of::Range::last) == index)
+            return {4, {QT_TRANSLATE_NOOP("text", "holds entry %1"), {index}}};
         return {4, {QT_TRANSLATE_NOOP("text", "holds %1"), {entry(raft::of::Range::last)}}};
     case raft::Reason::commitFollowed:
         return {3, QT_TRANSLATE_NOOP("text", "commits, too")};
