@@ -200,6 +200,21 @@ TEST_F(StepsOfExports, AStillHasArrowsForTheMessagesOfItsStepAlone) {
     EXPECT_EQ(arrowsAt("sends x=2"), "AppendEntries, AppendEntries lost, AppendEntries lost, AppendEntries lost");
 }
 
+TEST_F(StepsOfExports, ALateReplyAboutAnEarlierEntryIsNoPartOfACommit) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3}, "actions": [
+            {"do": "timeout", "server": 1}, {"at": 100, "do": "submit", "server": 1, "command": "set x 1"},
+            {"at": 200, "do": "stop", "server": 2}, {"do": "stop", "server": 3},
+            {"do": "submit", "server": 1, "command": "set x 2"}, {"at": 220, "do": "restart", "server": 2},
+            {"at": 400, "do": "expect", "server": 1, "commitIndex": 2}]})")
+             .value());
+    const ExportedStep commit = stepWith("x=2 is committed");
+    static_cast<void>(source_->picture(commit.moment, source_->look({960, 540}, {scene::Part::stage}), true));
+    const std::vector<scene::FigureArrow>& arrows = source_->maker().frame().arrows.value();
+
+    ASSERT_EQ(arrows.size(), 1U);
+    EXPECT_EQ(arrows.front().message.message->from, 2U);
+}
+
 TEST_F(StepsOfExports, TheLegendTakesItsSamplesFromTheFigure) {
     settings_.paper = QSizeF(kPage, 0);
     settings_.hasLegend = true;

@@ -176,8 +176,12 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
         if ((record.marks & (kMajority | raft::mark::kElection)) != 0)
             break;
         const std::optional<raft::InFlight>& reply = book_.at(record.index).event.message;
-        if (record.kind == raft::EventKind::deliver && reply && reply->message->kind() == deciding.kind() &&
-            reply->message->term == deciding.term)
+        if (record.kind != raft::EventKind::deliver || !reply || reply->message->kind() != deciding.kind() ||
+            reply->message->term != deciding.term)
+            continue;
+        // A late reply about an earlier entry has no part in this commit.
+        const auto* stored = std::get_if<raft::AppendEntriesReply>(&reply->message->body);
+        if (!stored || (stored->success && stored->matchIndex >= cluster.server(deciding.to).commitIndex))
             arrows.push_back({*reply});
     }
     return arrows;

@@ -149,6 +149,9 @@ void LogPainter::drawLost(const raft::ServerState& server, double y) {
             cells.back().second.index >= server.persistent.log.lastIndex() &&
             beside.right() <= geometry_.cells.right()) {
             tag.place = beside;
+            words_.show({Subject::lostEntry, server.id, 0, tag.entry.index});
+            words_.line({last.right(), beside.center().y}, {beside.left(), beside.center().y},
+                        {canvas_.theme.term(tag.entry.term).line, 2, {}});
         } else if (isLow) {
             tag.place.height = std::max(2.0, geometry_.rowGap() - 1);
             tag.place.y = y - tag.place.height;

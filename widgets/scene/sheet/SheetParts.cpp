@@ -218,7 +218,7 @@ Picture controls(const ControlState& state, double textScale, const Canvas& canv
     const auto count = static_cast<double>(shown.size());
     const double gaps = (count - 1) * kGap;
     const double width = (canvas.size.width - kSide - gaps) / count;
-    double left = canvas.size.width > count * (kHighest * textScale + 20) ? kSide : kSide / 2;
+    double left = canvas.size.width > count * (kTallestButton * textScale + 20) ? kSide : kSide / 2;
     const double each = (canvas.size.width - left - kSide - gaps) / count;
     for (const Control control : shown) {
         const Rect place{left, top, std::min(width, each), height};
