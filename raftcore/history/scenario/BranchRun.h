@@ -14,7 +14,7 @@
 namespace raft {
 
 /// The mismatches in the replay of a recording.
-struct Misfits {
+struct ReplayMisfits {
     /// The first mismatch, with its place in the file.
     struct First {
         std::string where;
@@ -51,7 +51,7 @@ public:
 
     /// Treats the branch as a recording, which runs to its end: steps that don't fit are noted, and taken at their
     /// times. `places` covers the moments before the branch begins.
-    void replay(Misfits& misfits, ReplayPlaces places) {
+    void replay(ReplayMisfits& misfits, ReplayPlaces places) {
         misfits_ = &misfits;
         places_ = std::move(places);
     }
@@ -85,7 +85,7 @@ private:
     WhenRefuted whenRefuted_;
     RunResult& result_;
     /// Null for a scenario, whose run ends with the first step that cannot be taken.
-    Misfits* misfits_ = nullptr;
+    ReplayMisfits* misfits_ = nullptr;
     ReplayPlaces places_;
     /// The recorded event of the current step; nothing in a scenario.
     std::optional<EventIndex> recordedEvent_;

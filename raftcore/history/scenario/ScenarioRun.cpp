@@ -248,7 +248,7 @@ private:
     RunResult result_;
     /// The last bookmark, which may get further captions before it is set.
     std::optional<Bookmark> bookmark_;
-    Misfits misfits_;
+    ReplayMisfits misfits_;
     bool isDifferenceReported_ = false;
     std::map<std::string, BranchId> numbers_;
     /// By the branch's name.
