@@ -209,6 +209,12 @@ std::vector<ExportOption> optionsForWhat() {
          .allowed = kMomentForms,
          .label = QT_TRANSLATE_NOOP("text", "Opens with"),
          .limit = {true, true, [](const Settings& all) { return all.preview.has_value(); }}},
+    };
+}
+
+std::vector<ExportOption> optionsForContent() {
+    using Settings = ExportSettings;
+    return {
         withNames({.name = "content",
                    .placeholder = "C",
                    .meaning =
@@ -436,7 +442,8 @@ std::vector<ExportOption> optionsWithoutValue() {
 const std::vector<ExportOption>& exportOptionTable() {
     static const std::vector<ExportOption> table = [] {
         std::vector<ExportOption> all;
-        for (const auto& group : {optionsForWhat(), optionsForPace(), optionsForLooks(), optionsWithoutValue()})
+        for (const auto& group :
+             {optionsForWhat(), optionsForContent(), optionsForPace(), optionsForLooks(), optionsWithoutValue()})
             all.insert(all.end(), group.begin(), group.end());
         return all;
     }();
