@@ -116,8 +116,8 @@ bool Details::tellArrival(const Telling& telling) {
     if (!telling.host || telling.sender() == 0)
         return false;
     Text text = textOf(arrival, telling);
-    const auto* late = std::find_if(kLateTexts.begin(), kLateTexts.end(),
-                                    [&telling](const DetailText& each) { return telling.reason(each.reason); });
+    const auto late = std::find_if(kLateTexts.begin(), kLateTexts.end(),
+                                   [&telling](const DetailText& each) { return telling.reason(each.reason); });
     const bool isHarmless = late != kLateTexts.end() && !telling.reason(Reason::ruleLeftOut) &&
                             !telling.reason(Reason::entriesAppended) && !telling.reason(Reason::entriesDeleted);
     if (isHarmless)
