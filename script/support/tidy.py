@@ -20,10 +20,15 @@ import threading
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 TIDY = "clang-tidy-14"
-BATCH = 8
+BATCH = 20
+# How many states the analyzer looks at in one function. It goes first where it has not been. Most tests, and most functions that
+# make JSON, use up any limit: with the usual one of 225,000, each takes seconds.
+STATES = 15_000
 # One of the compile commands, as CMake writes them.
 Entry = dict[str, str]
 INCLUDE = re.compile(rb'^#include "([^"]+)"', re.MULTILINE)
+# A name that is declared at the beginning of a line, and so outside all classes and functions.
+DECLARED = re.compile(r"^(?!namespace |using namespace )[a-zA-Z][^(={;\n]*? [*&]*(\w+)(?:\(| ?[={]| : )", re.MULTILINE)
 PRECOMPILED = re.compile(r' -Xclang -include(-pch)? -Xclang ("[^"]*"|\S+)')
 
 
@@ -101,17 +106,38 @@ def touched(all_entries: list[Entry], root: pathlib.Path) -> list[Entry]:
 
 
 def batches(entries: list[Entry]) -> list[list[Entry]]:
-    """The entries in groups that are compiled alike, so that their headers are read once a group."""
-    groups: dict[tuple[str, ...], list[Entry]] = {}
+    """The entries in groups that need similar headers, which are then read once a group. Two sources that declare the same name
+    are kept apart. The dearest groups come first, so that none is left to run by itself in the end."""
+    groups: dict[tuple[bool, bool], list[tuple[list[Entry], set[str]]]] = {}
     for entry in entries:
-        groups.setdefault(arguments(entry), []).append(entry)
-    return [group[i:i + BATCH] for group in groups.values() for i in range(0, len(group), BATCH)]
+        names = set(DECLARED.findall(pathlib.Path(entry["file"]).read_text()))
+        alike = groups.setdefault(("-DQT_CORE_LIB" in arguments(entry), is_test(entry)), [])
+        if not any(len(group) < BATCH and not names & taken for group, taken in alike):
+            alike.append(([], set()))
+        group, taken = next(each for each in alike if len(each[0]) < BATCH and not names & each[1])
+        group.append(entry)
+        taken |= names
+    return [group for kind in sorted(groups, reverse=True) for group, _ in groups[kind]]
+
+
+def is_test(entry: Entry) -> bool:
+    return pathlib.Path(entry["file"]).is_relative_to(ROOT / "tests")
 
 
 def arguments(entry: Entry) -> tuple[str, ...]:
     """How an entry is compiled, without the compiler, the source, the object and the precompiled header."""
     words = shlex.split(PRECOMPILED.sub("", entry["command"]))[1:]
     return tuple(words[:words.index("-o")])
+
+
+def arguments_of_all(group: list[Entry]) -> list[str]:
+    """Those of the first entry, with the folders of headers and the macros of the others."""
+    words = list(arguments(group[0]))
+    for entry in group[1:]:
+        for option in re.findall(r"(?:-isystem\0|-I|-D)[^\0]+", "\0".join(arguments(entry))):
+            if option.split("\0")[-1] not in words:
+                words += option.split("\0")
+    return words
 
 
 def run(group: list[Entry]) -> str:
@@ -122,9 +148,10 @@ def run(group: list[Entry]) -> str:
     else:
         one = pathlib.Path(group[0]["directory"]) / f"tidy-{threading.get_ident()}.cpp"
         one.write_text("".join(source.read_text() + "\n" for source in sources))
-    done = subprocess.run([TIDY, "--quiet", f"--config-file={ROOT / '.clang-tidy'}", str(one), "--", *arguments(group[0])],
+    done = subprocess.run([TIDY, "--quiet", f"--config-file={ROOT / '.clang-tidy'}", str(one), "--", *arguments_of_all(group),
+                           "-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={STATES}"],
                           cwd=group[0]["directory"], capture_output=True, text=True)
-    return "" if done.returncode == 0 else done.stdout + done.stderr
+    return "" if done.returncode == 0 else f"{done.stdout}{done.stderr}{one}: {TIDY} ended with status {done.returncode}\n"
 
 
 def check(group: list[Entry]) -> str:
@@ -132,6 +159,8 @@ def check(group: list[Entry]) -> str:
     they use a name twice, is halved until the source to blame stands alone."""
     said = run(group)
     if said and len(group) > 1:
+        first = next((line for line in said.splitlines() if "error:" in line), "")
+        print(f"clang-tidy: halving {len(group)} sources from {group[0]['file']} on: {first}", file=sys.stderr)
         half = len(group) // 2
         return check(group[:half]) + check(group[half:])
     return said

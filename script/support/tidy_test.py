@@ -20,6 +20,19 @@ class ArgumentsTest(unittest.TestCase):
         command = 'clang++ -O1 -Xclang -include-pch -Xclang "/a b/p.pch" -Xclang -include -Xclang /p.hxx -o A.o -c A.cpp'
         self.assertEqual(tidy.arguments({"command": command}), ("-O1",))
 
+    def test_a_group_has_the_folders_and_macros_of_all_its_sources(self):
+        group = [{"file": "/A.cpp", "command": "c++ -Wall -I/a -isystem /qt -DA -o A.o"},
+                 {"file": "/B.cpp", "command": "c++ -O0 -I/b -isystem /qt -isystem /charts -DA -DB -o B.o"}]
+        self.assertEqual(" ".join(tidy.arguments_of_all(group)), "-Wall -I/a -isystem /qt -DA -I/b -isystem /charts -DB")
+
+    def test_sources_that_declare_the_same_name_are_in_different_groups(self):
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        texts = {"A": "namespace x {\nconstexpr int kSize = 1;", "B": "static int kSize(int a) {", "C": "namespace x {\n    int kSize = 1;"}
+        for name, text in texts.items():
+            (folder / name).write_text(text)
+        groups = tidy.batches([{"file": str(folder / name), "command": "c++ -o A.o"} for name in texts])
+        self.assertEqual(["".join(each["file"][-1] for each in group) for group in groups], ["AC", "B"])
+
 
 class ChangeTest(unittest.TestCase):
     def setUp(self):
