@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/CommandLine.h"
 #include "tests/Needs.h"
+#include "tests/Sizes.h"
 #include "tests/support/window/Labs.h"
 #include "tests/support/window/Program.h"
 
@@ -71,8 +72,10 @@ TEST_P(ChangedLab, GetsItsVerdict) {
     EXPECT_TRUE(result["unchecked"].toArray().isEmpty());
 }
 
+// Each lab is built anew, so only the full size has them all.
 INSTANTIATE_TEST_SUITE_P(
-    Each, ChangedLab, testing::Range(0, static_cast<int>(labMistakes().size())), [](const auto& each) {
+    Each, ChangedLab, testing::Range(0, static_cast<int>(labMistakes().size()), isFullSize() ? 1 : 4),
+    [](const auto& each) {
         const QJsonValue mistake = labMistakes().at(each.param);
         return (mistake["name"].toString().replace('-', '_') + "_" + mistake["lab"].toString()).toStdString();
     });

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/Sizes.h"
 #include "tests/support/window/WindowFixture.h"
 
 #include "widgets/views/events/EventsView.h"
@@ -93,7 +94,7 @@ protected:
 };
 
 TEST_F(EventsTest, TheListReachesThePresentWhateverIsDone) {
-    for (const std::uint32_t seed : {1U, 2U, 3U, 4U}) {
+    for (const std::uint32_t seed : tests::someOf(std::vector{1U, 2U, 3U, 4U}, 4)) {
         open(raft::ClusterConfiguration::ofSize(5, seed));
         showEveryEvent();
         ASSERT_TRUE(events().isVisible() && events().rows().interestingOnly());

@@ -317,10 +317,11 @@ private:
 
 TEST_P(LessonsInSight, NoStepNeedsScrolling) {
     const auto& [language, size] = GetParam();
-    // Each lesson is seen in each language and in each size, but not in each combination of both.
-    const std::size_t combination = kLanguagesForLessons.indexOf(language) + kSizesForLessons.indexOf(size);
+    // Unless the size is full, each lesson is seen in one combination of language and size.
+    const std::size_t combination =
+        kLanguagesForLessons.indexOf(language) * kSizesForLessons.size() + kSizesForLessons.indexOf(size);
     for (const raft::Lesson& lesson : shippedLessons()) {
-        if (!tests::isPairTried(combination, lesson.number, kSizesForLessons.size()))
+        if (!tests::isPairTried(combination, lesson.number, kLanguagesForLessons.size() * kSizesForLessons.size()))
             continue;
         openLesson(lesson.number);
         for (int moves = 0; moves < 100 && !guide().isOver(); ++moves) {
