@@ -110,8 +110,7 @@ private:
                                                       : QT_TRANSLATE_NOOP("text", "%1 lacks %2."),
                                      {nameOf(id), commandNames(step.commands)}});
         else if (telling_.isSound && action_.is<action::Restart>())
-            addSentences(step.text, {QT_TRANSLATE_NOOP(
-                                        "text", "Its disk has its term, vote and log. The rest it must learn again.")});
+            addSentences(step.text, kKeptOnDisk);
         return true;
     }
 
@@ -165,15 +164,14 @@ private:
     }
 
     [[nodiscard]] bool tellPartition(const action::Partition& partition) const {
-        std::string groups;
+        std::vector<ServerSet> sides;
         ServerSet rest = cluster_.servers();
         // A link that was cut before can divide a group further.
         const auto add = [&](const ServerSet& group) {
             for (const std::vector<ServerId>& members : sidesOf(cluster_.network(), group)) {
-                ServerSet side;
+                ServerSet& side = sides.emplace_back();
                 for (const ServerId id : members)
                     side.insert(id);
-                groups += (groups.empty() ? "" : " | ") + serverNames(side, cluster_);
             }
             rest = rest.without(group);
         };
@@ -184,6 +182,13 @@ private:
             add(group);
         }
         add(ServerSet(rest));
+        if (sides.size() == 2)
+            return say({QT_TRANSLATE_NOOP("text", "The network splits, and cuts off %1."),
+                        {serverNames(sides[sides[0].size() < sides[1].size() ? 0 : 1], cluster_)}},
+                       serversWith(0, cluster_.servers()));
+        std::string groups;
+        for (const ServerSet& side : sides)
+            groups += (groups.empty() ? "" : " | ") + serverNames(side, cluster_);
         return say({QT_TRANSLATE_NOOP("text", "The network splits: %1."), {groups}},
                    serversWith(0, cluster_.servers()));
     }
@@ -249,9 +254,6 @@ private:
         }
         if (!step.commands.empty())
             addSentences(step.text, {QT_TRANSLATE_NOOP("text", "It carries %1."), {commandNames(step.commands)}});
-        else if (telling_.isSound && action_.is<action::Restart>())
-            addSentences(step.text, {QT_TRANSLATE_NOOP(
-                                        "text", "Its disk has its term, vote and log. The rest it must learn again.")});
         return true;
     }
 

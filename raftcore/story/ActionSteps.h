@@ -7,6 +7,10 @@
 
 namespace raft::story {
 
+/// What a restart says if the server has missed nothing. A short story can do without it.
+inline constexpr const char* kKeptOnDisk =
+    QT_TRANSLATE_NOOP("text", "Its disk has its term, vote and log. The rest it must learn again.");
+
 /// Tells the event's action, without what it leads to. Nothing for what a guest reports.
 void tellAction(const Telling& telling);
 

@@ -234,8 +234,7 @@ void Commands::tellLack(const Telling& telling) const {
             step.commands.push_back({key.first, open.entry});
     }
     if (!step.commands.empty())
-        addSentences(step.text,
-                     {QT_TRANSLATE_NOOP("text", "The new leader does not hold %1."), {commandNames(step.commands)}});
+        addSentences(step.text, {kNotHeld, {commandNames(step.commands)}});
 }
 
 void Commands::commit(const Telling& telling) {

@@ -261,18 +261,19 @@ void Elections::checkDefeat(const Telling& telling) {
 }
 
 Text victoryText(const Cluster& cluster, ServerId leader, const ServerSet& voters, std::size_t attempts) {
-    const std::vector<std::string> arguments{cluster.nameOf(leader),
-                                             number(cluster.server(leader).persistent.currentTerm),
-                                             serverNames(voters, cluster), number(attempts)};
+    const std::vector<std::string> arguments{
+        cluster.nameOf(leader), number(cluster.server(leader).persistent.currentTerm), serverNames(voters, cluster)};
     if (!cluster.findHost(leader)->knows(part::kCurrentTerm))
         return {QT_TRANSLATE_NOOP("text", "%1 becomes leader."), arguments};
     if (voters.empty())
         return {QT_TRANSLATE_NOOP("text", "%1 becomes leader in term %2."), arguments};
-    if (attempts > 1)
-        return counted(voters.size(), QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3, in round %4."),
-                       QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3, in round %4."), arguments);
-    return counted(voters.size(), QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3."),
-                   QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3."), arguments);
+    Text text = counted(voters.size(), QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3."),
+                        QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3."), arguments);
+    if (attempts > 1) {
+        //: The number is 2 or more
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "That took %1 elections."), {number(attempts)}});
+    }
+    return text;
 }
 
 void Elections::win(const Telling& telling, const Seen& before) {

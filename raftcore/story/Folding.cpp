@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/Folding.h"
 
+#include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
@@ -22,11 +23,7 @@ using StepRun = std::span<const StoryStep>;
 
 constexpr const char* kOneCommitted = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and it is committed.");
 constexpr const char* kSomeCommitted = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and they are committed.");
-
-Text firstSentenceOf(Text text) {
-    text.next.clear();
-    return text;
-}
+constexpr const char* kBeginsJointInShort = QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration.");
 
 /// The last step of a run, about the servers and commands of them all, and without a text.
 StoryStep unionOf(StepRun run, Kind kind) {
@@ -93,6 +90,7 @@ int importanceOf(Kind kind) {
     case Kind::noWinner:
         return 3;
     case Kind::election:
+        return 2;
     case Kind::repair:
     case Kind::detail:
         break;
@@ -100,25 +98,35 @@ int importanceOf(Kind kind) {
     return 1;
 }
 
+bool isRefusedForItsLog(const StoryStep& step) { return step.kind == Kind::noWinner && !step.commands.empty(); }
+
 /// The phases of a change of members matter less than its beginning and its end.
 int importanceOf(const StoryStep& step) {
     if (step.text.source == kEndsJoint)
         return importanceOf(Kind::detail);
-    return step.text.source == kBeginsJoint ? importanceOf(Kind::action) : importanceOf(step.kind);
+    // That is the reason for whoever wins next.
+    if (isRefusedForItsLog(step))
+        return importanceOf(Kind::lost);
+    const bool beginsJoint = step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort;
+    return importanceOf(beginsJoint ? Kind::action : step.kind);
 }
 
 /// The same for steps in their places: the first election only sets the scene, and the last step ends it.
 std::vector<int> importancesOf(const Steps& steps, const std::set<EventIndex>& kept) {
-    constexpr int kSetsScene = 2;
+    constexpr int kBeginsScene = 0;
+    constexpr int kSetsScene = 1;
     constexpr int kLastOutcome = 7;
     constexpr int kIsKept = 10;
     constexpr int kEndsScene = 11;
     std::vector<int> all;
     std::optional<std::size_t> lastOutcome;
     for (const StoryStep& step : steps) {
-        const bool setsScene = step.kind == Kind::leader && !lastOutcome;
+        const int own = lastOutcome                   ? importanceOf(step)
+                        : step.kind == Kind::election ? kBeginsScene
+                        : step.kind == Kind::leader   ? kSetsScene
+                                                      : importanceOf(step);
         lastOutcome = step.isOutcome() ? std::optional(all.size()) : lastOutcome;
-        all.push_back(kept.contains(step.event) ? kIsKept : setsScene ? kSetsScene : importanceOf(step));
+        all.push_back(kept.contains(step.event) ? kIsKept : own);
     }
     if (lastOutcome)
         all[*lastOutcome] = std::max(all[*lastOutcome], kLastOutcome);
@@ -147,7 +155,8 @@ Steps withoutAttempts(const Steps& steps) {
     bool isWonLater = false;
     for (std::size_t i = steps.size(); i-- > 0;) {
         const StoryStep& step = steps[i];
-        const bool isAttempt = step.kind == Kind::election || (step.kind == Kind::noWinner && step.commands.empty());
+        const bool isAttempt =
+            step.kind == Kind::election || (step.kind == Kind::noWinner && !isRefusedForItsLog(step));
         const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == Kind::action;
         if (!isAttempt || !isWonLater || isByHand)
             result.push_back(step);
@@ -162,7 +171,7 @@ Steps withWholeElections(const Steps& steps, bool isSubject) {
     Steps result;
     for (const StoryStep& step : steps) {
         result.push_back(step);
-        if (step.kind != Kind::leader)
+        if (step.kind != Kind::leader && !isRefusedForItsLog(step))
             continue;
         std::size_t first = result.size() - 1;
         first -= first > 0 && result[first - 1].kind == Kind::stepsDown ? 1 : 0;
@@ -172,7 +181,7 @@ Steps withWholeElections(const Steps& steps, bool isSubject) {
             result.erase(result.begin() + static_cast<std::ptrdiff_t>(first - 1));
             first -= 2;
         }
-        StoryStep whole = joined(StepRun(result).subspan(first), Kind::leader);
+        StoryStep whole = joined(StepRun(result).subspan(first), step.kind);
         whole.servers = step.servers;
         result.resize(first);
         result.push_back(std::move(whole));
@@ -261,6 +270,12 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
             (step.kind == Kind::lost ? lost : parts).push_back(step);
     }
     StoryStep all = unionOf(run, !lost.empty() ? Kind::lost : repaired.empty() ? run.back().kind : Kind::caughtUp);
+    // A detail at the end is not told, so the picture must not be that of its moment.
+    for (const StoryStep& step : run) {
+        if (step.kind != Kind::detail)
+            std::tie(all.event, all.time) = std::tie(step.event, step.time);
+    }
+    all.kind = all.kind == Kind::detail && !parts.empty() ? parts.back().kind : all.kind;
     for (const StoryStep& step : parts)
         addSentences(all.text, step.text);
     for (const StoryStep& step : run) {
@@ -291,6 +306,27 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
     return mergedRuns(steps, continues, [&names](StepRun run) { return repairsAsOne(run, names); });
 }
 
+// ---- Sentences.
+
+/// Leaves out what an earlier action has said, and an aside that would stand before the news.
+Steps withShortTexts(Steps steps) {
+    bool areVotersNamed = false;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        Text& text = steps[i].text;
+        areVotersNamed = areVotersNamed || (i > 0 && steps[i].kind == Kind::configuration &&
+                                            steps[i - 1].kind == Kind::action && steps[i - 1].event == steps[i].event);
+        if (areVotersNamed && text.source == kBeginsJoint)
+            text.source = kBeginsJointInShort;
+        if (text.next.size() > 1 && text.next.front().source == kKeptOnDisk)
+            text.next.erase(text.next.begin());
+        // The step of the read says the same in plain words.
+        if (steps[i].kind == Kind::violation && i > 0 && steps[i - 1].kind == Kind::read &&
+            steps[i - 1].event == steps[i].event && !steps[i - 1].text.next.empty())
+            text.next.clear();
+    }
+    return steps;
+}
+
 // ---- Moments.
 
 /// Actions of one moment are one step.
@@ -313,13 +349,9 @@ Steps withOneStepPerEvent(const Steps& steps) {
         // A change of members is the cause of what follows, like any other action.
         StoryStep all =
             joined(run, kind == Kind::configuration && run.front().kind == Kind::action ? Kind::action : kind);
-        // The action has said who joins or leaves.
-        if (run.size() == 2 && all.kind == Kind::action && run.back().text.source == kBeginsJoint) {
-            Text joint = run.back().text;
-            joint.source = QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration.");
-            all.text = run.front().text;
-            addSentences(all.text, std::move(joint));
-        }
+        // A change that is refused is the cause of nothing.
+        if (run.size() == 2 && isChangeRefusal(run.back().text))
+            all.kind = Kind::detail;
         // Behind another command's commit, "It was never committed" would be taken for that command.
         if (run.size() == 2 && run.front().kind == Kind::committed && run.back().kind == Kind::lost) {
             all.text = run.front().text;
@@ -344,6 +376,8 @@ std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
     std::vector<std::set<std::size_t>> causes(steps.size());
     std::optional<std::size_t> lastAction;
     std::map<ServerId, std::size_t> lastActionOn;
+    ServerId leader = 0;
+    std::size_t elected = 0;
     std::map<std::pair<Index, Term>, std::size_t> arrivals;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         const StoryStep& step = steps[i];
@@ -355,6 +389,12 @@ std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
         // An action about no server in particular, such as healing, undoes the one before it.
         if (lastAction && step.kind != Kind::standing && (step.kind != Kind::action || step.servers.empty()))
             causes[i].insert(*lastAction);
+        // An election is explained by what was done to the leader before.
+        if (step.kind == Kind::leader) {
+            if (const auto done = lastActionOn.find(leader); done != lastActionOn.end() && done->second > elected)
+                causes[i].insert(done->second);
+            std::tie(leader, elected) = std::pair(step.servers.empty() ? 0 : step.servers.front(), i);
+        }
         if (step.kind != Kind::action)
             continue;
         for (const ServerId id : step.servers) {
@@ -376,13 +416,25 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) 
     const bool isSubject = isAboutElections(steps);
     if (!isSubject)
         steps = withoutAttempts(steps);
-    steps = withWholeElections(steps, isSubject);
+    steps = withWholeElections(withShortTexts(std::move(steps)), isSubject);
     steps = withStuckCommandsAsOne(withWholeCommands(steps, end));
     return withOneStepPerEvent(withActionsAsOne(withRepairsAsOne(steps, end)));
 }
 
+Text firstSentenceOf(Text text) {
+    text.next.clear();
+    return text;
+}
+
+Text briefTextOf(const StoryStep& step) {
+    Text text = step.text;
+    if (text.next.size() > 1 && (text.next.back().source == kNotHeld || text.next.back().source == kReachesOnly))
+        text.next.pop_back();
+    return text;
+}
+
 bool tellsSendingAndCommit(const StoryStep& step) {
-    return step.text.next.empty() && (step.text.source == kOneCommitted || step.text.source == kSomeCommitted);
+    return step.text.source == kOneCommitted || step.text.source == kSomeCommitted;
 }
 
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {

@@ -15,7 +15,11 @@ namespace raft {
 /// part. `end` gives the servers their names.
 std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end);
 
-/// Whether a folded step says only that commands are sent and committed.
+Text firstSentenceOf(Text text);
+/// A step's text without a third sentence that the picture shows anyway.
+Text briefTextOf(const StoryStep& step);
+
+/// Whether the first sentence of a folded step says that commands are sent and committed.
 bool tellsSendingAndCommit(const StoryStep& step);
 
 /// Adds how things stand at the end, unless the last step has said all that matters.

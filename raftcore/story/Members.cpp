@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/Members.h"
 
+#include <algorithm>
+#include <array>
+
 namespace raft::story {
 
 Members::Members(const Cluster& start) : searched_(start.committed().lastIndex()) {
@@ -12,16 +15,28 @@ Members::Members(const Cluster& start) : searched_(start.committed().lastIndex()
     }
 }
 
+static constexpr const char* kChangeRefused = QT_TRANSLATE_NOOP("text", "%1 refuses the change.");
+static constexpr auto kChangeRefusals = std::to_array<std::pair<ChangeRefusal, const char*>>({
+    {ChangeRefusal::pending,
+     QT_TRANSLATE_NOOP("text", "%1 refuses the change, because an earlier one is not finished.")},
+    {ChangeRefusal::tooEarly,
+     QT_TRANSLATE_NOOP("text", "%1 refuses the change, because it has not yet committed an entry of its own term.")},
+    {ChangeRefusal::tooMany,
+     QT_TRANSLATE_NOOP("text", "%1 refuses the change, because only one voter may change at a time.")},
+});
+
 static Text changeRefusalText(const Telling& telling, ChangeRefusal cause) {
-    const char* sentence = QT_TRANSLATE_NOOP("text", "%1 refuses the change.");
-    if (cause == ChangeRefusal::pending)
-        sentence = QT_TRANSLATE_NOOP("text", "%1 refuses the change, because an earlier one is not finished.");
-    else if (cause == ChangeRefusal::tooEarly)
-        sentence = QT_TRANSLATE_NOOP(
-            "text", "%1 refuses the change, because it has not yet committed an entry of its own term.");
-    else if (cause == ChangeRefusal::tooMany)
-        sentence = QT_TRANSLATE_NOOP("text", "%1 refuses the change, because only one voter may change at a time.");
-    return {sentence, {telling.name()}};
+    for (const auto& [each, sentence] : kChangeRefusals) {
+        if (each == cause)
+            return {sentence, {telling.name()}};
+    }
+    return {kChangeRefused, {telling.name()}};
+}
+
+bool isChangeRefusal(const Text& text) {
+    return text.source == kChangeRefused ||
+           std::any_of(kChangeRefusals.begin(), kChangeRefusals.end(),
+                       [&text](const auto& each) { return text.source == each.second; });
 }
 
 void Members::observe(const Telling& telling) {

@@ -10,6 +10,8 @@ namespace raft::story {
 
 /// Sentences that folding has to recognise.
 inline constexpr const char* kSent = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1.");
+inline constexpr const char* kNotHeld = QT_TRANSLATE_NOOP("text", "The new leader does not hold %1.");
+inline constexpr const char* kReachesOnly = QT_TRANSLATE_NOOP("text", "%1 can count on only %2 of %3 servers.");
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
 inline constexpr const char* kOldLeaderRefused =
     QT_TRANSLATE_NOOP("text", "%1 refuses a message of %2, whose term is over.");

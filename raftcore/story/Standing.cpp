@@ -58,7 +58,7 @@ Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
                explaining::passes(cluster, request, asker, host.id());
     };
     if (members.outgoing.empty() && std::none_of(cluster.hosts().begin(), cluster.hosts().end(), isOnlyHalfLinked))
-        return share(QT_TRANSLATE_NOOP("text", "%1 reaches only %2 of %3 servers."), members.voters);
+        return share(kReachesOnly, members.voters);
     if (members.outgoing.empty())
         return share(QT_TRANSLATE_NOOP("text", "%1 can count on the answers of only %2 of %3 servers."),
                      members.voters);

@@ -22,7 +22,7 @@ using explaining::reachOf;
 /// False only if no entry that the leader appends from now on can be committed by it.
 bool mayCommitNewEntries(const Cluster& cluster, ServerId leader);
 
-/// Why a server has no majority: "It reaches only 2 of 5 servers." The sentence begins with its name.
+/// Why a server has no majority: "It can count on only 2 of 5 servers." The sentence begins with its name.
 Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request);
 
 enum class Prospect : std::uint8_t {
