@@ -32,7 +32,7 @@ void showQuestion(const raft::LessonPart& part, const raft::Question& question, 
                   bool asJson) {
     const std::string answer = raft::answerText(question, played);
     const bool isChoice = question.kind == raft::QuestionKind::answers;
-    const std::string words = isChoice ? question.choices[played.right].label : answer;
+    const std::string words = raft::answerLabel(question, played);
     if (!asJson)
         return printLine("Q" + raft::number(question.number) + " " + part.scenario + " " + raft::number(played.asked) +
                          "→" + raft::number(played.shown) + ": " + answer + (isChoice ? " (" + words + ")" : ""));

@@ -149,8 +149,6 @@ void LectureCommands::addShown() {
 }
 
 void LectureCommands::add(raft::Example example) {
-    if (lecture_.lecture().title.empty())
-        lecture_.setTitle(tr("A lecture on Raft"));
     lecture_.insert(lecture_.count(), std::move(example));
     commands_.say(tr("Added to the lecture as example %1.").arg(lecture_.count()));
     emit listWanted();
@@ -160,7 +158,6 @@ void LectureCommands::begin() {
     files_.confirmUnsaved([this] {
         dialogs().confirmUnsaved([this] {
             lecture_.open({});
-            lecture_.setTitle(tr("A lecture on Raft"));
             document_.markDiscarded();
             addTextSlide(0);
         });
@@ -171,8 +168,9 @@ void LectureCommands::addTextSlide(int after) {
     insertAndShow(after + 1, {.title = tr("A text slide").toStdString(), .slide = raft::TextSlide()});
 }
 
-void LectureCommands::addCluster(int after) {
-    const raft::Timeline start(raft::ClusterConfiguration::ofSize(5, QRandomGenerator::global()->bounded(1000U)));
+void LectureCommands::addCluster(int after, int servers) {
+    const raft::Timeline start(raft::ClusterConfiguration::ofSize(static_cast<std::size_t>(servers),
+                                                                  QRandomGenerator::global()->bounded(1000U)));
     insertAndShow(after + 1, {tr("A run of my own").toStdString(), raft::recordingOf(start)});
 }
 

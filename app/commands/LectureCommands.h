@@ -23,7 +23,7 @@ public:
     void begin();
     /// These add an example after the one at a position, and show it.
     void addTextSlide(int after);
-    void addCluster(int after);
+    void addCluster(int after, int servers);
     /// Opens what `LectureDocument::origin` names, at its start, after asking about unsaved work.
     void open(const QJsonObject& origin);
     /// Shows an example, after asking about an unsaved run.

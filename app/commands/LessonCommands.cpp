@@ -172,8 +172,8 @@ void LessonCommands::fill(QMenu& menu) {
 }
 
 /// The number of the first question at these stops; 0 if there is none. The course numbers its questions in order.
-static std::uint32_t firstQuestionOf(const std::vector<raft::Stop>& stops) {
-    for (const raft::Stop& stop : stops) {
+static std::uint32_t firstQuestionOf(const std::vector<raft::LessonStop>& stops) {
+    for (const raft::LessonStop& stop : stops) {
         const auto& asked = stop.lesson->lesson.parts[stop.part].steps[stop.step].questions;
         if (!asked.empty())
             return asked.front().number;

@@ -5,12 +5,15 @@
 #include "raftcore/simulation/actions/ClientActions.h"
 #include "widgets/lessons/QuestionForm.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/EditWords.h"
 
 #include <QJsonDocument>
+#include <QScopedValueRollback>
 
 #include <algorithm>
 
-// An example without steps has all its texts in the bookmarks of its run. Its first question gives it steps.
+// An example without steps has all its texts in the bookmarks of its run. It gets steps with the first edit that
+// bookmarks cannot hold, such as a question.
 
 namespace raftarium {
 
@@ -21,18 +24,17 @@ ExampleEditor::ExampleEditor(LectureDocument& lecture, int position, Document& d
     , session_(session)
     , stored_(session.timeline().undoStack().revision())
     , original_(lecture.at(position))
-    , originalRevision_(stored_)
     , originalView_(presentView())
     , originalRecording_(recordingWithoutView())
-    , lastRecording_(originalRecording_) {
-    steps_->lesson = original_.lesson;
-    steps_->actions = session.timeline().history(raft::kMainBranch).actions();
+    , lastRecording_(originalRecording_)
+    , lesson_(original_.lesson)
+    , actions_(session.timeline().history(raft::kMainBranch).actions()) {
     for (const raft::BranchInfo& branch : session.timeline().tree().branches()) {
         if (original_.presents(branch))
             presented_.insert(branch.id);
     }
     connect(&session, &Session::forked, this, &ExampleEditor::followFork);
-    connect(&session, &Session::structureChanged, this, &ExampleEditor::store);
+    connect(&session, &Session::structureChanged, this, &ExampleEditor::followRun);
 }
 
 void ExampleEditor::setLocked(bool isLocked) {
@@ -52,23 +54,21 @@ raft::Scenario ExampleEditor::recordingWithoutView() const {
     return recording;
 }
 
-void ExampleEditor::storeView() {
-    // Only what the user has changed of the view goes into the file.
+/// Only what the user has changed of the view goes into the file.
+std::string ExampleEditor::changedView() const {
     const QJsonObject now = presentView();
     QJsonObject view = QJsonDocument::fromJson(original_.run.view.c_str()).object();
     for (const QString& key : now.keys() + originalView_.keys()) {
         if (now.value(key) != originalView_.value(key))
             view.insert(key, now.value(key));
     }
-    lecture_.setView(position_, now == originalView_
-                                    ? original_.run.view
-                                    : QJsonDocument(view).toJson(QJsonDocument::Compact).toStdString());
+    return now == originalView_ ? original_.run.view : QJsonDocument(view).toJson(QJsonDocument::Compact).toStdString();
 }
 
 /// The steps as far as they fit the main branch, which can have been continued or replaced.
 raft::Lesson ExampleEditor::lesson() const {
-    raft::Lesson lesson = steps_->lesson;
-    const auto& before = steps_->actions;
+    raft::Lesson lesson = lesson_;
+    const auto& before = actions_;
     const auto& now = session_.timeline().history(raft::kMainBranch).actions();
     const auto isSame = [](const raft::PlacedAction& one, const raft::PlacedAction& other) {
         return one.event == other.event && one.time == other.time && one.action == other.action;
@@ -106,31 +106,46 @@ static bool hasTypedChanges(const raft::Scenario& before, const raft::Scenario& 
     return isRenamed || typedInto(before) != typedInto(after);
 }
 
-void ExampleEditor::store() {
+void ExampleEditor::followRun() {
     const raft::Timeline& timeline = session_.timeline();
     if (std::exchange(stored_, timeline.undoStack().revision()) == timeline.undoStack().revision())
         return;
+    const raft::Edit* last = timeline.undoStack().undoable();
+    // The place of a server is a part of the view, and undo needs the view from before.
+    if (!last || !std::holds_alternative<raft::edit::Elsewhere>(*last))
+        storeView();
+    ExampleEdit edit = editHere(last ? editWords(*last, timeline) : tr("changing the run"));
+    const bool isAction = typedField_.isEmpty() && last && !std::holds_alternative<raft::edit::Mark>(*last) &&
+                          session_.events() > 0 && timeline.history().actionAt(session_.events() - 1);
+    edit.before.events -= isAction ? 1 : 0;
+    store(std::move(edit));
+}
+
+ExampleEdit ExampleEditor::editHere(const QString& what) const {
+    const raft::Timeline& timeline = session_.timeline();
+    const PlaceInLecture here{position_, timeline.tree().branchInfo(timeline.branch()).name, session_.events()};
+    return {what, typedField_, here, here};
+}
+
+void ExampleEditor::store(ExampleEdit edit) {
     raft::Example changed = example();
-    const bool isOriginal = stored_ == originalRevision_;
     changed.run = recordingWithoutView();
     const bool isTyped = hasTypedChanges(std::exchange(lastRecording_, changed.run), changed.run);
     // If only steps or questions were edited, the run stays as its author wrote it.
-    if (isOriginal || changed.run == originalRecording_)
+    if (changed.run == originalRecording_)
         changed.run = original_.run;
-    changed.run.view = example().run.view;
+    changed.run.view = changedView();
     changed.lesson = lesson();
     changed.whatIfs.clear();
     changed.endings.clear();
-    for (const raft::BranchInfo& branch : timeline.tree().branches()) {
+    for (const raft::BranchInfo& branch : session_.timeline().tree().branches()) {
         if (!presents(branch.id))
             changed.whatIfs.insert(branch.name);
         else if (changed.hasSteps() && branch.id != raft::kMainBranch)
             changed.endings.insert(branch.name);
     }
-    if (isOriginal)
-        std::tie(changed.whatIfs, changed.endings) = std::tie(original_.whatIfs, original_.endings);
-    const bool isWhatIf = isLocked_ && !isTyped && changed.lesson == example().lesson;
-    lecture_.replace(position_, std::move(changed), isWhatIf);
+    edit.isWhatIf = isLocked_ && !isTyped && changed.lesson == example().lesson;
+    lecture_.replace(position_, std::move(changed), std::move(edit));
     emit edited();
 }
 
@@ -161,55 +176,46 @@ void ExampleEditor::followFork(raft::BranchId from) {
     emit session_.statusMessage(tr("The example goes on from here. Add a step to show that."));
 }
 
-void ExampleEditor::change(raft::Lesson lesson, const raft::Text& what) {
-    Steps after{std::move(lesson), session_.timeline().history(raft::kMainBranch).actions(), presented_};
-    const auto restore = [steps = steps_](Steps state) {
-        return [steps, state = std::move(state)] { *steps = state; };
-    };
-    raft::edit::Elsewhere edit{what, restore(*steps_), restore(std::move(after))};
-    edit.redo();
-    session_.note(std::move(edit));
-    store();
+/// The example's lesson. If it has none, one with a step for each caption.
+raft::Lesson ExampleEditor::lessonWithSteps() const {
+    raft::Lesson changed = lesson();
+    if (changed.parts.empty())
+        changed.parts = {{"run", example().run.cluster.seed, {}, raft::captionSteps(session_.timeline(), 0, {}, true)}};
+    return changed;
 }
 
-/// The letters of one text are one edit.
-void ExampleEditor::type(const std::function<void()>& edit) {
-    const auto now = [this] {
-        return std::pair(session_.timeline().undoStack().revision(), session_.timeline().moment());
-    };
-    if (typed_.first != 0 && typed_ == now())
-        session_.continueEdit([&edit](raft::Timeline& /*run*/) { edit(); });
-    else
-        edit();
-    typed_ = now();
+void ExampleEditor::change(raft::Lesson lesson, ExampleEdit edit) {
+    storeView();
+    lesson_ = std::move(lesson);
+    actions_ = session_.timeline().history(raft::kMainBranch).actions();
+    store(std::move(edit));
+}
+
+QString ExampleEditor::fieldHere() const {
+    return QStringLiteral("step %1 %2").arg(session_.timeline().branch()).arg(session_.events());
 }
 
 void ExampleEditor::setStep(const std::string& caption, const std::string& notes) {
-    type([&] {
-        if (!example().hasSteps() || session_.timeline().branch() != raft::kMainBranch)
-            return session_.setBookmark(QString::fromStdString(caption), QString::fromStdString(notes));
-        raft::Lesson changed = lesson();
-        raft::LessonPart& part = changed.parts.front();
-        raft::LessonStep& step = raft::stepAt(part, session_.events());
-        raft::setCaption(step, caption);
-        step.notes = notes;
-        // No answer may come after the next step.
-        for (raft::LessonStep* earlier = part.steps.data(); earlier != &step; ++earlier) {
-            for (const raft::Question& question : earlier->questions) {
-                if (std::get<raft::placement::AtEvent>(question.shown).event > session_.events()) {
-                    emit session_.refused(tr("A step cannot stand between a question and its answer."));
-                    return;
-                }
-            }
-        }
-        change(std::move(changed), QT_TRANSLATE_NOOP("text", "changing a step"));
-    });
+    const QScopedValueRollback<QString> typing(typedField_, fieldHere());
+    const bool needsSteps = example().hasSteps() || raft::asksForBold(caption);
+    if (!needsSteps || session_.timeline().branch() != raft::kMainBranch)
+        return session_.setBookmark(QString::fromStdString(caption), QString::fromStdString(notes));
+    raft::Lesson changed = lessonWithSteps();
+    raft::LessonPart& part = changed.parts.front();
+    raft::LessonStep& step = raft::stepAt(part, session_.events());
+    raft::setCaption(step, caption);
+    step.notes = notes;
+    if (!raft::hasAnswersInOrder(part))
+        emit session_.refused(tr("A step cannot stand between a question and its answer."));
+    else
+        change(std::move(changed), editHere(tr("changing a step")));
 }
 
 void ExampleEditor::setStep(const raft::Screens& screens, const raft::Screen& screen, const std::string& caption,
                             const std::string& notes) {
     if (!screen.hasStep())
         return setStep(caption, notes);
+    const QScopedValueRollback<QString> typing(typedField_, fieldHere());
     raft::Lesson changed = lesson();
     raft::LessonStep& step = changed.parts.front().steps[screen.step];
     if (screen.kind != raft::Screen::Kind::answer) {
@@ -220,29 +226,68 @@ void ExampleEditor::setStep(const raft::Screens& screens, const raft::Screen& sc
                         isBlank ? QuestionForm::defaultReason() : caption);
     }
     step.notes = notes;
-    type([&] { change(std::move(changed), QT_TRANSLATE_NOOP("text", "changing a step")); });
+    change(std::move(changed), editHere(tr("changing a step")));
+}
+
+/// The position of a screen's step. Without steps, that of the one that its caption would become.
+static std::size_t positionOfStep(raft::LessonPart& part, const raft::Screen& screen) {
+    if (screen.hasStep())
+        return screen.step;
+    const raft::LessonStep& step = raft::stepAt(part, screen.moment.events);
+    return static_cast<std::size_t>(&step - part.steps.data());
 }
 
 void ExampleEditor::remove(const raft::Screen& screen) {
-    if (!screen.hasStep())
-        return static_cast<void>(session_.removeBookmark());
-    raft::Lesson changed = lesson();
+    if (screen.kind == raft::Screen::Kind::text || (!screen.hasStep() && session_.removeBookmark()))
+        return;
+    // The start has no bookmark, so only steps can say that it is left out.
+    raft::Lesson changed = lessonWithSteps();
     std::vector<raft::LessonStep>& steps = changed.parts.front().steps;
-    const auto step = steps.begin() + static_cast<std::ptrdiff_t>(screen.step);
+    if (!screen.hasStep() && (steps.size() == 1 || screen.moment.branch != raft::kMainBranch))
+        return;
+    const auto position = static_cast<std::ptrdiff_t>(positionOfStep(changed.parts.front(), screen));
+    const auto step = steps.begin() + position;
     if (screen.hasQuestion())
         step->questions.erase(step->questions.begin() + static_cast<std::ptrdiff_t>(screen.question));
     else if (steps.size() > 1)
         steps.erase(step);
     else
         *step = {step->moment};
-    change(std::move(changed), QT_TRANSLATE_NOOP("text", "removing a step"));
+    change(std::move(changed), editHere(tr("removing a step")));
+}
+
+void ExampleEditor::removeWhatIf(raft::BranchId branch) { static_cast<void>(session_.remove(branch)); }
+
+void ExampleEditor::togglePointing(const raft::Screen& screen, const raft::Highlight& thing) {
+    raft::Lesson changed = lessonWithSteps();
+    const std::size_t position = positionOfStep(changed.parts.front(), screen);
+    std::vector<raft::Highlight>& highlights = changed.parts.front().steps[position].highlights;
+    if (std::erase(highlights, thing) == 0)
+        highlights.push_back(thing);
+    change(std::move(changed), editHere(tr("changing a step")));
+}
+
+void ExampleEditor::move(const raft::Screen& screen, int by) {
+    using Kind = raft::Screen::Kind;
+    raft::Lesson changed = lessonWithSteps();
+    raft::LessonPart& part = changed.parts.front();
+    const bool isStep = screen.kind != Kind::text && screen.kind != Kind::answer;
+    if (!isStep || screen.moment.branch != raft::kMainBranch) {
+        emit session_.refused(tr("Only the steps of the first ending can be moved."));
+        return;
+    }
+    const QScopedValueRollback<QString> moving(typedField_, QStringLiteral("moving"));
+    ExampleEdit edit = editHere(tr("moving a step"));
+    edit.after.events += static_cast<raft::EventIndex>(by);
+    if (!raft::moveStep(part, positionOfStep(part, screen), by) || !session_.seek(edit.after.events))
+        emit session_.refused(tr("The step cannot go any further: steps follow the order of the run."));
+    else
+        change(std::move(changed), std::move(edit));
 }
 
 QString ExampleEditor::putQuestion(raft::Question question, const raft::Screen* replaced, bool isTrial) {
     raft::Example changed = example();
-    if (!changed.hasSteps())
-        changed.lesson.parts = {
-            {"run", changed.run.cluster.seed, {}, raft::captionSteps(session_.timeline(), 0, {}, true)}};
+    changed.lesson = lessonWithSteps();
     raft::LessonPart& part = changed.lesson.parts.front();
     raft::LessonStep& step = replaced ? part.steps[replaced->step] : raft::stepAt(part, session_.events());
     const std::size_t place = replaced ? replaced->question : step.questions.size();
@@ -264,7 +309,7 @@ QString ExampleEditor::putQuestion(raft::Question question, const raft::Screen* 
         return errorText({{}, found->problem, found->allowed});
     step.questions[place].shown = raft::placement::AtEvent{shown, {}};
     if (!isTrial)
-        change(std::move(changed.lesson), QT_TRANSLATE_NOOP("text", "changing a question"));
+        change(std::move(changed.lesson), editHere(tr("changing a question")));
     return {};
 }
 
@@ -275,20 +320,17 @@ void ExampleEditor::keepChangedRun() {
     changed.run = recordingWithoutView();
     changed.run.view = original_.run.view;
     changed.problem = {};
-    lecture_.replace(position_, std::move(changed));
+    lecture_.replace(position_, std::move(changed), editHere(tr("keeping the changed run")));
     emit edited();
 }
 
 void ExampleEditor::keepAsEnding() {
-    const raft::BranchId branch = session_.timeline().branch();
-    const auto present = [steps = steps_, branch] { steps->presented.insert(branch); };
-    present();
-    session_.note({QT_TRANSLATE_NOOP("text", "keeping a what-if"),
-                   [steps = steps_, branch] { steps->presented.erase(branch); }, present});
-    if (session_.isExcursion())
-        session_.continueEdit([this](raft::Timeline& /*run*/) { session_.setBookmark(tr("Another ending")); });
+    presented_.insert(session_.timeline().branch());
     setLocked(isLocked_);
-    store();
+    if (session_.isExcursion())
+        session_.setBookmark(tr("Another ending"));
+    else
+        store(editHere(tr("keeping a what-if")));
 }
 
 } // namespace raftarium

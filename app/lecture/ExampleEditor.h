@@ -8,8 +8,8 @@
 
 namespace raftarium {
 
-/// Keeps an example in step with the window's run, and changes its captions, notes and questions. All of that can be
-/// undone with the run's own undo. It lasts for as long as the run is the example's.
+/// Keeps an example in step with the window's run, and changes its captions, notes and questions. Each change becomes
+/// an edit of the lecture. It lasts for as long as the run is the example's.
 class ExampleEditor : public QObject {
     Q_OBJECT
 
@@ -22,7 +22,7 @@ public:
     void setLocked(bool isLocked);
     [[nodiscard]] bool presents(raft::BranchId branch) const { return presented_.contains(branch); }
     /// Writes the changes of the layout into the lecture. Other changes get there by themselves.
-    void storeView();
+    void storeView() { lecture_.setView(position_, changedView()); }
 
     /// Changes the step at the present moment, or adds one. In a what-if, it sets a bookmark.
     void setStep(const std::string& caption, const std::string& notes);
@@ -32,6 +32,11 @@ public:
                  const std::string& notes);
     /// Removes a step, or only the question of this screen.
     void remove(const raft::Screen& screen);
+    void removeWhatIf(raft::BranchId branch);
+    /// Lets the step of a screen on the main branch point at something, or no longer.
+    void togglePointing(const raft::Screen& screen, const raft::Highlight& thing);
+    /// Moves the step of a screen one event back (-1) or on (1).
+    void move(const raft::Screen& screen, int by);
     /// Adds a question at the present moment, or replaces that of a screen. Returns why it does not work; empty if it
     /// does. With `isTrial`, nothing changes.
     QString putQuestion(raft::Question question, const raft::Screen* replaced, bool isTrial);
@@ -45,42 +50,38 @@ signals:
     void edited();
 
 private:
-    /// What undo restores beside the run.
-    struct Steps {
-        raft::Lesson lesson;
-        /// The actions of the main branch that the lesson was made for.
-        raft::PersistentVector<raft::PlacedAction> actions;
-        std::set<raft::BranchId> presented;
-    };
-
     [[nodiscard]] const raft::Example& example() const { return lecture_.at(position_); }
     [[nodiscard]] raft::Lesson lesson() const;
+    [[nodiscard]] raft::Lesson lessonWithSteps() const;
     [[nodiscard]] QJsonObject presentView() const;
+    [[nodiscard]] std::string changedView() const;
     [[nodiscard]] raft::Scenario recordingWithoutView() const;
+    [[nodiscard]] ExampleEdit editHere(const QString& what) const;
+    [[nodiscard]] QString fieldHere() const;
     void followFork(raft::BranchId from);
-    void store();
-    void change(raft::Lesson lesson, const raft::Text& what);
-    void type(const std::function<void()>& edit);
+    void followRun();
+    void store(ExampleEdit edit);
+    void change(raft::Lesson lesson, ExampleEdit edit);
 
     LectureDocument& lecture_;
     int position_;
     Document& document_;
     Session& session_;
     bool isLocked_ = false;
-    /// Shared with the undo stack, which can outlive this object.
-    std::shared_ptr<Steps> steps_ = std::make_shared<Steps>();
-    std::set<raft::BranchId>& presented_ = steps_->presented;
     /// The revision of the run's undo stack that the lecture has.
     std::uint64_t stored_;
-    /// The revision and the moment after the last letter that was typed.
-    std::pair<std::uint64_t, raft::Moment> typed_;
-    /// The example as it was shown, with the revision, the view and the recording at that time.
+    /// The example as it was shown, with the view and the recording at that time.
     raft::Example original_;
-    std::uint64_t originalRevision_;
     QJsonObject originalView_;
     raft::Scenario originalRecording_;
     /// The recording at the last change.
     raft::Scenario lastRecording_;
+    /// The steps, and the actions of the main branch that they were made for.
+    raft::Lesson lesson_;
+    raft::PersistentVector<raft::PlacedAction> actions_;
+    std::set<raft::BranchId> presented_;
+    /// As in `ExampleEdit`, while a letter is stored.
+    QString typedField_;
 };
 
 } // namespace raftarium

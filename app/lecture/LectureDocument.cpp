@@ -12,6 +12,42 @@
 
 namespace raftarium {
 
+namespace {
+
+class LectureCommand : public QUndoCommand {
+public:
+    LectureCommand(ExampleEdit edit, std::function<void()> undo, std::function<void()> redo)
+        : edit_(std::move(edit))
+        , undo_(std::move(undo))
+        , redo_(std::move(redo)) {
+        // Qt would end the text at a line break.
+        setText(edit_.what.simplified());
+    }
+
+    [[nodiscard]] const ExampleEdit& edit() const { return edit_; }
+    void undo() override { undo_(); }
+    void redo() override { redo_(); }
+    [[nodiscard]] int id() const override { return edit_.field.isEmpty() ? -1 : 0; }
+    bool mergeWith(const QUndoCommand* command) override {
+        const auto& next = *static_cast<const LectureCommand*>(command);
+        if (next.edit_.field != edit_.field || next.edit_.before.position != edit_.after.position ||
+            next.edit_.before.events != edit_.after.events)
+            return false;
+        redo_ = next.redo_;
+        edit_.after = next.edit_.after;
+        edit_.isWhatIf = edit_.isWhatIf && next.edit_.isWhatIf;
+        setText(next.text());
+        return true;
+    }
+
+private:
+    ExampleEdit edit_;
+    std::function<void()> undo_;
+    std::function<void()> redo_;
+};
+
+} // namespace
+
 static raft::Lecture lectureOfProgram(const QJsonObject& origin) {
     if (origin.contains(u"shipped"))
         return shippedLecture(origin[u"shipped"].toString());
@@ -47,7 +83,18 @@ static tl::expected<raft::Lecture, QStringList> lectureIn(const std::string& tex
 }
 
 LectureDocument::LectureDocument() : FileDocument(DocumentKind::lecture) {
-    connect(this, &FileDocument::saved, this, [this](const QString& path) { base_ = bytesOfLecture(path); });
+    // Each edit holds two copies of its example.
+    constexpr int kMostEdits = 500;
+    stack_.setUndoLimit(kMostEdits);
+    connect(this, &FileDocument::saved, this, [this](const QString& path) {
+        base_ = bytesOfLecture(path);
+        stack_.setClean();
+    });
+}
+
+void LectureDocument::take(raft::Lecture lecture) {
+    lecture_ = std::move(lecture);
+    stack_.clear();
 }
 
 QJsonObject LectureDocument::origin() const {
@@ -64,7 +111,7 @@ QStringList LectureDocument::open(const QJsonObject& origin) {
     if (const QString file = origin[u"file"].toString(); !file.isEmpty())
         return openCopy(file, file);
     shipped_ = origin;
-    lecture_ = lectureOfProgram(origin);
+    take(lectureOfProgram(origin));
     emit opened();
     setFile();
     return {};
@@ -77,7 +124,7 @@ QStringList LectureDocument::openCopy(const QString& copy, const QString& path) 
     auto read = lectureIn(file->text, path);
     if (!read)
         return read.error();
-    lecture_ = std::move(*read);
+    take(std::move(*read));
     base_ = bytesOfLecture(path);
     shipped_ = {};
     emit opened();
@@ -107,7 +154,7 @@ QStringList LectureDocument::readAgain() {
     if (!read)
         return read.error();
     emit rereading();
-    lecture_ = std::move(*read);
+    take(std::move(*read));
     base_ = file->text;
     emit opened();
     setFile(file->isOwn ? own : QString(), base_);
@@ -138,46 +185,117 @@ raft::Expected<std::string> LectureDocument::contentFor(const QString& path) con
 }
 
 void LectureDocument::confirm() {
-    lecture_.isConfirmed = true;
-    setChanged(true);
+    const auto set = [this](bool isConfirmed) { return [this, isConfirmed] { lecture_.isConfirmed = isConfirmed; }; };
+    push({tr("confirming the notice")}, set(lecture_.isConfirmed), set(true));
 }
 
 void LectureDocument::translate() {
     if (isChanged() || shipped_.isEmpty() || !path().isEmpty())
         return;
-    lecture_ = lectureOfProgram(shipped_);
+    take(lectureOfProgram(shipped_));
     emit translated();
     emit stateChanged();
 }
 
+void LectureDocument::push(ExampleEdit edit, std::function<void()> undo, std::function<void()> redo) {
+    // After a crash or a merge, no undo leads to what the file holds.
+    if (isChanged() && stack_.isClean())
+        stack_.resetClean();
+    edit.isWhatIf = edit.isWhatIf && !shipped_.isEmpty() && path().isEmpty();
+    const bool staysClean = edit.isWhatIf && !isChanged();
+    stack_.push(new LectureCommand(std::move(edit), std::move(undo), std::move(redo)));
+    if (staysClean)
+        stack_.setClean();
+    followStack();
+}
+
+static const ExampleEdit& editAt(const QUndoStack& stack, int position) {
+    return static_cast<const LectureCommand*>(stack.command(position))->edit();
+}
+
+void LectureDocument::followStack() {
+    bool differs = stack_.cleanIndex() < 0;
+    const auto [first, end] = std::minmax({stack_.cleanIndex(), stack_.index()});
+    for (int position = first; position < end && !differs; ++position)
+        differs = !editAt(stack_, position).isWhatIf;
+    setChanged(differs);
+}
+
+PlaceInLecture LectureDocument::undo() {
+    PlaceInLecture place = editAt(stack_, stack_.index() - 1).before;
+    stack_.undo();
+    followStack();
+    return place;
+}
+
+PlaceInLecture LectureDocument::redo() {
+    PlaceInLecture place = editAt(stack_, stack_.index()).after;
+    stack_.redo();
+    followStack();
+    return place;
+}
+
 void LectureDocument::setTitle(const QString& title) {
-    lecture_.title = title.toStdString();
-    setChanged(true);
+    const auto set = [this](std::string words) { return [this, words = std::move(words)] { lecture_.title = words; }; };
+    push({tr("changing the title"), QStringLiteral("title")}, set(lecture_.title), set(title.toStdString()));
+}
+
+std::function<void()> LectureDocument::inserting(int position, raft::Example example) {
+    return [this, position, example = std::move(example)] {
+        lecture_.examples.insert(lecture_.examples.begin() + position, example);
+        emit moved(-1, position);
+    };
+}
+
+std::function<void()> LectureDocument::removing(int position) {
+    return [this, position] {
+        lecture_.examples.erase(lecture_.examples.begin() + position);
+        emit moved(position, -1);
+    };
 }
 
 void LectureDocument::insert(int position, raft::Example example) {
-    lecture_.examples.insert(lecture_.examples.begin() + position, std::move(example));
-    emit moved(-1, position);
-    setChanged(true);
+    const bool isFirst = count() == 0 && !stack_.canUndo();
+    if (lecture_.title.empty())
+        lecture_.title = tr("A lecture on Raft").toStdString();
+    push({tr("adding an example"), {}, {std::max(0, position - 1)}, {position}}, removing(position),
+         inserting(position, std::move(example)));
+    // The lecture begins with this, and may have the only copy of its run.
+    if (isFirst) {
+        stack_.clear();
+        stack_.resetClean();
+        followStack();
+    }
 }
 
-void LectureDocument::replace(int position, raft::Example example, bool isWhatIf) {
-    lecture_.examples[static_cast<std::size_t>(position)] = std::move(example);
-    setChanged(isChanged() || !isWhatIf || shipped_.isEmpty() || !path().isEmpty());
+void LectureDocument::replace(int position, raft::Example example, ExampleEdit edit) {
+    if (example == at(position))
+        return;
+    const auto set = [this, position](raft::Example state) {
+        return [this, position, state = std::move(state)] {
+            lecture_.examples[static_cast<std::size_t>(position)] = state;
+        };
+    };
+    edit.before.position = edit.after.position = position;
+    push(std::move(edit), set(at(position)), set(std::move(example)));
 }
 
 void LectureDocument::remove(int position) {
-    lecture_.examples.erase(lecture_.examples.begin() + position);
-    emit moved(position, -1);
-    setChanged(true);
+    push({tr("removing an example"), {}, {position}, {position}}, inserting(position, at(position)),
+         removing(position));
 }
 
 void LectureDocument::move(int from, int to) {
-    raft::Example example = at(from);
-    lecture_.examples.erase(lecture_.examples.begin() + from);
-    lecture_.examples.insert(lecture_.examples.begin() + to, std::move(example));
-    emit moved(from, to);
-    setChanged(true);
+    const auto moving = [this](int one, int other) {
+        return [this, one, other] {
+            raft::Example example = at(one);
+            lecture_.examples.erase(lecture_.examples.begin() + one);
+            lecture_.examples.insert(lecture_.examples.begin() + other, std::move(example));
+            emit moved(one, other);
+        };
+    };
+    if (from != to)
+        push({tr("moving an example"), {}, {from}, {to}}, moving(to, from), moving(from, to));
 }
 
 } // namespace raftarium

@@ -7,9 +7,33 @@
 #include "raftcore/files/lessons/LectureFile.h"
 
 #include <QJsonObject>
+#include <QUndoStack>
 
 namespace raftarium {
 
+/// A moment of an example.
+struct PlaceInLecture {
+    /// -1 for no example in particular.
+    int position = -1;
+    /// Empty for the example's first screen.
+    std::string branch{};
+    raft::EventIndex events = 0;
+};
+
+/// What undo knows about an edit.
+struct ExampleEdit {
+    /// As menus show it after "Undo:".
+    QString what;
+    /// Edits of one field that follow each other are undone together, like the letters of a caption.
+    QString field{};
+    /// What the stage shows after undo, and after redo.
+    PlaceInLecture before{};
+    PlaceInLecture after{};
+    /// A what-if in a lecture that came with the program is not worth a question on closing.
+    bool isWhatIf = false;
+};
+
+/// Every edit goes through its undo stack, and it has changed if that stack is not clean.
 class LectureDocument : public FileDocument {
     Q_OBJECT
 
@@ -41,11 +65,15 @@ public:
     /// Takes the texts of an unchanged shipped lecture or plan in the present language.
     void translate();
 
+    [[nodiscard]] const QUndoStack& undoStack() const { return stack_; }
+    /// There must be an edit for them. They return its place.
+    PlaceInLecture undo();
+    PlaceInLecture redo();
+
     void setTitle(const QString& title);
+    /// A lecture without a title gets one.
     void insert(int position, raft::Example example);
-    /// A what-if in a lecture that came with the program is not worth a question on closing, unless something was
-    /// typed.
-    void replace(int position, raft::Example example, bool isWhatIf = false);
+    void replace(int position, raft::Example example, ExampleEdit edit);
     /// As for any run, the view is saved, but a change of it alone is not worth a question.
     void setView(int position, const std::string& view) {
         lecture_.examples.at(static_cast<std::size_t>(position)).run.view = view;
@@ -70,8 +98,14 @@ protected:
 
 private:
     [[nodiscard]] raft::LectureTarget targetAt(const QString& path) const;
+    void push(ExampleEdit edit, std::function<void()> undo, std::function<void()> redo);
+    void followStack();
+    std::function<void()> inserting(int position, raft::Example example);
+    std::function<void()> removing(int position);
+    void take(raft::Lecture lecture);
 
     raft::Lecture lecture_;
+    QUndoStack stack_;
     /// What its file held when it was last read or saved: the base of a merge.
     std::string base_;
     /// Its origin if it came with the program; otherwise empty.

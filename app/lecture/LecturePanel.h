@@ -8,16 +8,14 @@
 #include <QWidget>
 
 class QLineEdit;
-class QListWidget;
 class QMenu;
-class QPushButton;
 
 namespace raftarium {
 
 class ElidedLabel;
+class LectureOutline;
 
-/// The examples in a list that can be dragged into order, and below it the title and the steps of the one that is
-/// shown.
+/// The outline of the lecture, and below it the texts of what is selected there.
 class LecturePanel : public QWidget {
     Q_OBJECT
 
@@ -36,7 +34,9 @@ signals:
     void saveWanted();
     /// A new example should follow the one at this position.
     void textSlideWanted(int after);
-    void clusterWanted(int after);
+    void clusterWanted(int after, int servers);
+    /// The logs with which the shown example starts should be corrected on the board.
+    void logsWanted();
     void boardWanted();
     void scenarioWanted();
     /// The run on the stage should be added, or its what-if.
@@ -44,8 +44,7 @@ signals:
 
 private:
     QLayout* makeFileRow();
-    QLayout* makeAddingRow();
-    void makeListActions();
+    QMenu* makeAddingMenu();
     void refresh();
     void showChosen();
     void takeTitle();
@@ -54,14 +53,9 @@ private:
     LectureDocument& lecture_;
     QLineEdit* title_;
     ElidedLabel* file_;
-    QListWidget* list_;
+    LectureOutline* outline_;
     QLineEdit* exampleTitle_;
     QMenu* more_;
-    QAction* restore_ = nullptr;
-    QPushButton* addShown_ = nullptr;
-    int chosen_ = 0;
-    /// The removed examples with their positions, the latest last.
-    std::vector<std::pair<int, raft::Example>> removed_;
 };
 
 } // namespace raftarium

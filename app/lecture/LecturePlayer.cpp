@@ -128,6 +128,42 @@ void LecturePlayer::storeShownRun() {
         editor_->storeView();
 }
 
+bool LecturePlayer::takesUndo() const {
+    const raft::UndoStack& own = session_.timeline().undoStack();
+    return !lessons_.guide() && (editor_ || (!own.undoable() && !own.redoable() && !session_.live()));
+}
+
+/// Opens the example anew, since its run may be a different one now. `what` is empty if there is no edit.
+void LecturePlayer::travel(PlaceInLecture (LectureDocument::*step)(), const QString& what, const QString& news) {
+    if (what.isEmpty())
+        return;
+    const bool isShown = shown() != nullptr || (lecture_.count() == 0 && !document_.isWorthSaving());
+    const bool keepsScreen = isShown && !title_;
+    const std::size_t screen = at_;
+    storeShownRun();
+    release();
+    const PlaceInLecture place = (lecture_.*step)();
+    if (isShown && lecture_.count() > 0) {
+        const int position = std::clamp(place.position < 0 ? position_ : place.position, 0, lecture_.count() - 1);
+        show(position, {place.position < 0 && keepsScreen ? screen : 0});
+    }
+    if (editor_ && !lessons_.guide() && !place.branch.empty()) {
+        const std::vector<raft::BranchInfo> branches = session_.timeline().tree().branches();
+        const auto branch = std::ranges::find(branches, place.branch, &raft::BranchInfo::name);
+        session_.go({branch == branches.end() ? raft::kMainBranch : branch->id, 0, 0});
+        session_.seek(place.events);
+    }
+    emit session_.statusMessage(news.arg(what));
+}
+
+void LecturePlayer::changeLogs(const raft::Scenario& board) {
+    const int position = position_;
+    storeShownRun();
+    release();
+    lecture_.replace(position, raft::withLogsOf(board, lecture_.at(position)), {tr("changing the logs")});
+    show(position);
+}
+
 void LecturePlayer::setPresenting(bool isPresenting) {
     if (std::exchange(isPresenting_, isPresenting) == isPresenting || !shown())
         return;
@@ -212,14 +248,16 @@ void LecturePlayer::comeBack() {
 void LecturePlayer::findScreens() {
     if (lessons_.guide())
         return;
-    screens_ =
-        raft::screensOf(*shown(), session_.timeline(), isPresenting_ ? raft::Misfits::leftOut : raft::Misfits::kept);
+    screens_ = raft::screensOf(*shown(), session_.timeline(),
+                               isPresenting_ ? raft::Misfits::leftOut : raft::Misfits::kept, screens_.played.get());
     at_ = std::min(at_, screens_.all.size() - 1);
     isOnWay_ = false;
     const raft::Screen& first = screens_.all.front();
     if (first.kind != raft::Screen::Kind::text)
         slide_.reset();
-    else if (!slide_ || slide_->title() != first.caption || slide_->slide() != first.slide)
+    else if (slide_ && slide_->slide().pictures == first.slide.pictures)
+        slide_ = std::make_shared<const TextSlidePainter>(slide_->withWords(first.caption, first.slide.paragraphs));
+    else
         slide_ = std::make_shared<const TextSlidePainter>(first.caption, first.slide, lecture_.lecture().folder,
                                                           isAtTitle());
     // A recording ends with its last action, and an answer can come later.
@@ -267,7 +305,8 @@ static std::vector<raft::Bookmark> stepsAsBookmarks(const raft::Screens& screens
     std::vector<raft::Bookmark> steps;
     for (const raft::Screen& each : screens.all) {
         const bool beginsStep = each.hasStep() && each.kind != raft::Screen::Kind::answer && each.question == 0;
-        if (std::string caption = beginsStep ? raft::captionOf(screens.stepOf(each)) : ""; !caption.empty())
+        if (std::string caption = beginsStep ? raft::withoutMarkup(raft::partsOf(screens.stepOf(each)).before) : "";
+            !caption.empty())
             steps.push_back({each.moment.branch, each.moment.events, std::move(caption)});
     }
     return steps;
@@ -296,7 +335,8 @@ void LecturePlayer::followMoment() {
     look.isAsking = look.isAsking && screen() && isPresenting_;
     if (!screen())
         look.pointedAt.clear();
-    view_.setLesson(isWhatIf() ? scene::LessonView{.showsValues = look.showsValues} : look);
+    look.isForClass = true;
+    view_.setLesson(isWhatIf() ? scene::LessonView{.showsValues = look.showsValues, .isForClass = true} : look);
     const bool hidesCaptions = isWhatIf() || shown()->hasSteps();
     view_.setCaptionsUntil(hidesCaptions ? std::optional<raft::EventIndex>(0) : std::nullopt);
     view_.setSteps(isPresenting_ ? std::vector<raft::Bookmark>() : stepsAsBookmarks(screens_));

@@ -23,6 +23,7 @@ public:
 
     [[nodiscard]] LectureDocument& document() const { return lecture_; }
     [[nodiscard]] const Session& session() const { return session_; }
+    [[nodiscard]] ViewState& view() const { return view_; }
     /// The example that is shown, or was last; -1 for none.
     [[nodiscard]] int position() const { return position_; }
     /// Null while the window shows any other run. The lecture's title is a text slide before the first example.
@@ -74,6 +75,14 @@ public:
     /// Writes the layout of the shown run into the lecture.
     void storeShownRun();
 
+    /// Whether Undo and Redo are those of the lecture. Otherwise they are those of the run.
+    [[nodiscard]] bool takesUndo() const;
+    /// These show the place of the edit.
+    void undo() { travel(&LectureDocument::undo, lecture_.undoStack().undoText(), tr("Undone: %1.")); }
+    void redo() { travel(&LectureDocument::redo, lecture_.undoStack().redoText(), tr("Redone: %1.")); }
+    /// Gives the shown example the logs of this run to start with. It must have an editor.
+    void changeLogs(const raft::Scenario& board);
+
 signals:
     /// Another example is shown, or none.
     void changed();
@@ -83,6 +92,7 @@ signals:
 private:
     void open(const raft::Example& example, const raft::LessonPosition& from);
     void release();
+    void travel(PlaceInLecture (LectureDocument::*step)(), const QString& what, const QString& news);
     void findScreens();
     void followMove(int from, int to);
     void followRereading();

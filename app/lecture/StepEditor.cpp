@@ -3,10 +3,11 @@
 
 #include "raftcore/lesson/LectureEdits.h"
 #include "widgets/controls/FlowLayout.h"
-#include "widgets/controls/Keyboard.h"
+#include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/lessons/LectureNotices.h"
 #include "widgets/lessons/QuestionForm.h"
+#include "widgets/scene/frame/Pointing.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/JoinedText.h"
 
@@ -14,12 +15,52 @@
 #include <QDialogButtonBox>
 #include <QFileDialog>
 #include <QImageReader>
-#include <QListWidget>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScopedValueRollback>
 
 namespace raftarium {
+
+void leaveUndoToWindow(QWidget& field) {
+    new EventHandler(field, field, QEvent::ShortcutOverride, [](QEvent& event) {
+        const auto& key = static_cast<QKeyEvent&>(event);
+        return key.matches(QKeySequence::Undo) || key.matches(QKeySequence::Redo);
+    });
+}
+
+/// Puts ** around the selection or the word at the cursor, or takes it away.
+static void toggleBold(QPlainTextEdit& field) {
+    QTextCursor cursor = field.textCursor();
+    if (!cursor.hasSelection())
+        cursor.select(QTextCursor::WordUnderCursor);
+    const QString text = field.toPlainText();
+    const QString marker = QStringLiteral("**");
+    int begin = cursor.selectionStart();
+    int end = cursor.selectionEnd();
+    const auto isOutside = [](QChar sign) { return sign.isSpace() || sign == u'*'; };
+    while (begin < end && isOutside(text[begin]))
+        ++begin;
+    while (begin < end && isOutside(text[end - 1]))
+        --end;
+    if (begin == end)
+        return;
+    const bool isBold = text.left(begin).endsWith(marker) && text.mid(end).startsWith(marker);
+    const QString words = text.mid(begin, end - begin);
+    cursor.setPosition(isBold ? begin - 2 : begin);
+    cursor.setPosition(isBold ? end + 2 : end, QTextCursor::KeepAnchor);
+    cursor.insertText(isBold ? words : marker + words + marker);
+}
+
+static void takeBoldKey(QPlainTextEdit& field) {
+    const auto isBoldKey = [](const QKeyEvent& key) { return key.keyCombination() == (Qt::CTRL | Qt::Key_B); };
+    claimKeys(field, isBoldKey);
+    new EventHandler(field, field, QEvent::KeyPress, [&field, isBoldKey](QEvent& event) {
+        const bool isTaken = isBoldKey(static_cast<QKeyEvent&>(event)) && !field.isReadOnly();
+        if (isTaken)
+            toggleBold(field);
+        return isTaken;
+    });
+}
 
 static QPlainTextEdit* makeStepField(const char* name) {
     constexpr int kLeastHeight = 34;
@@ -27,6 +68,8 @@ static QPlainTextEdit* makeStepField(const char* name) {
     field->setTabChangesFocus(true);
     field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     field->setMinimumHeight(kLeastHeight);
+    field->setUndoRedoEnabled(false);
+    leaveUndoToWindow(*field);
     return field;
 }
 
@@ -35,32 +78,25 @@ static void setPurpose(QPlainTextEdit& field, const QString& purpose) {
     field.setAccessibleName(purpose);
 }
 
-StepEditor::StepEditor(LecturePlayer& player)
+StepEditor::StepEditor(LecturePlayer& player, const LectureOutline& outline)
     : player_(player)
     , lecture_(player.document())
-    , list_(named("steps", new QListWidget))
+    , outline_(outline)
     , hint_(styled("quiet", makeParagraph("stepHint")))
     , caption_(makeStepField("stepCaption"))
     , notes_(makeStepField("exampleNotes")) {
-    list_->setAccessibleName(tr("Steps"));
-    list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    list_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    list_->setMinimumHeight(caption_->minimumHeight());
-    setPurpose(*notes_, tr("Your notes; the class does not see them"));
     auto* column = makeColumn(this, {}, 4);
-    column->addWidget(list_, 2);
     column->addWidget(hint_);
     column->addWidget(caption_, 1);
     column->addWidget(notes_, 1);
     column->addLayout(makeButtons());
-    QAction* removing = list_->addAction(tr("Remove"), remove_, &QPushButton::click);
-    removing->setShortcuts(keysFor(Qt::Key_Delete));
-    removing->setShortcutContext(Qt::WidgetShortcut);
+    takeBoldKey(*caption_);
 
-    connect(list_, &QListWidget::currentRowChanged, this, &StepEditor::chooseRow);
-    connect(list_, &QListWidget::itemDoubleClicked, editQuestion_, &QPushButton::click);
+    connect(&outline, &LectureOutline::choiceChanged, this, &StepEditor::refresh);
+    connect(&outline, &QListWidget::itemDoubleClicked, editQuestion_, &QPushButton::click);
     for (const QPlainTextEdit* field : {caption_, notes_})
         connect(field, &QPlainTextEdit::textChanged, this, &StepEditor::takeTexts);
+    connect(&player_.view(), &ViewState::selectionChanged, this, &StepEditor::showButtons);
     connect(&player_, &LecturePlayer::changed, this, &StepEditor::refresh);
     connect(&player_, &LecturePlayer::screenChanged, this, &StepEditor::refresh);
     connect(&player_.session(), &Session::momentStays, this, [this] {
@@ -84,74 +120,21 @@ QLayout* StepEditor::makeButtons() {
     addQuestion_ = add("addLectureQuestion", tr("Add question…"), [this] { askQuestion(true); });
     editQuestion_ = add("editQuestion", tr("Edit question…"), [this] { askQuestion(false); });
     remove_ = add("removeStep", tr("Remove"), [this] { player_.editor()->remove(raft::Screen(*player_.screen())); });
+    point_ = add("pointAtSelection", {}, [this] { togglePointing(); });
     keepEnding_ = add("keepEnding", tr("Keep as an ending"), [this] { player_.editor()->keepAsEnding(); });
     keepExample_ = add("keepExample", tr("Keep as an example"), [this] { emit whatIfWanted(); });
     keepRun_ = add("keepChangedRun", tr("Keep this run"), [this] { player_.editor()->keepChangedRun(); });
+    editLogs_ = add("editLogs", tr("Edit the logs…"), [this] { emit logsWanted(); });
+    addShown_ = add("addShownRun", tr("Add this run"), [this] { emit whatIfWanted(); });
     picture_ = add("choosePicture", tr("Choose a picture…"), [this] { askPicture(); });
     noPicture_ = add("removePicture", tr("Remove the picture"), [this] { setPicture({}); });
     return row;
 }
 
 void StepEditor::refresh() {
-    fillList();
     showTexts();
     showButtons();
     showHint();
-}
-
-/// One line of the list.
-static QString wordsOfScreen(const raft::Screens& screens, const raft::Screen& screen) {
-    std::string words = screen.caption;
-    if (screen.kind == raft::Screen::Kind::answer)
-        return StepEditor::tr("Answer: %1")
-            .arg(QString::fromStdString(
-                raft::withoutMarkup(scene::answerText(screens.questionOf(screen), screens.answerOf(screen))[1].text)));
-    if (screen.hasQuestion())
-        return StepEditor::tr("Question: %1")
-            .arg(QString::fromStdString(raft::withoutMarkup(screens.questionOf(screen).text)));
-    if (screen.hasStep())
-        words = raft::captionOf(screens.stepOf(screen));
-    if (words.empty())
-        return screen.moment.events == 0 ? StepEditor::tr("The start") : StepEditor::tr("A step without a caption");
-    return QString::fromStdString(words).simplified();
-}
-
-/// The screens, and then the what-ifs. Each row has its branch.
-void StepEditor::fillList() {
-    const QSignalBlocker quiet(list_);
-    const raft::Timeline& timeline = player_.session().timeline();
-    const raft::Screens& screens = player_.screens();
-    int rows = 0;
-    // The rows are used again, since a click may still hold one.
-    const auto put = [this, &rows](const QString& text, raft::BranchId branch) {
-        QListWidgetItem* item = rows < list_->count() ? list_->item(rows) : new QListWidgetItem(list_);
-        item->setText(text);
-        item->setData(Qt::UserRole, branch);
-        return rows++;
-    };
-    for (const raft::Screen& each : screens.all) {
-        const QString words =
-            (screens.problemOf(each).empty() ? QString() : QStringLiteral("⚠ ")) + wordsOfScreen(screens, each);
-        put(each.moment.branch == raft::kMainBranch ? words : tr("Other ending: %1").arg(words), each.moment.branch);
-    }
-    int current = player_.screen() ? static_cast<int>(player_.at()) : -1;
-    for (const raft::BranchInfo& branch : timeline.tree().branches()) {
-        if (screens.all.empty() || !player_.editor() || player_.editor()->presents(branch.id))
-            continue;
-        const int row = put(tr("What-if: %1").arg(QString::fromStdString(branch.name)), branch.id);
-        current = branch.id == timeline.branch() ? row : current;
-    }
-    while (list_->count() > rows)
-        delete list_->takeItem(rows);
-    list_->setCurrentRow(current);
-    list_->setVisible(player_.editor() != nullptr && rows > 0);
-}
-
-void StepEditor::chooseRow(int row) {
-    if (row >= std::ssize(player_.screens().all))
-        player_.goToEndOf(list_->item(row)->data(Qt::UserRole).toUInt());
-    else if (row >= 0)
-        player_.goTo(static_cast<std::size_t>(row));
 }
 
 const raft::Bookmark* StepEditor::bookmarkHere() const {
@@ -162,7 +145,7 @@ const raft::Bookmark* StepEditor::bookmarkHere() const {
 
 bool StepEditor::editsExampleNotes() const {
     const raft::Screen* screen = player_.screen();
-    return screen && player_.at() == 0 && screen->notes.empty();
+    return screen && (outline_.isOnExample() || screen->kind == raft::Screen::Kind::text);
 }
 
 void StepEditor::showTexts() {
@@ -189,6 +172,10 @@ void StepEditor::showTexts() {
         field->setEnabled(example && (player_.editor() || isText));
     }
     notes_->setVisible(!player_.hidesNotes());
+    setPurpose(*notes_, editsExampleNotes() && !(example && example->slide)
+                            ? tr("Your notes for the whole example; the class does not see them")
+                            : tr("Your notes; the class does not see them"));
+    caption_->setVisible(isText || !editsExampleNotes());
     // The paragraphs above an example's steps are written in its file.
     caption_->setReadOnly(isText && !example->slide);
     setPurpose(*caption_, isText   ? tr("The points of the slide, one on each line")
@@ -207,11 +194,19 @@ void StepEditor::showButtons() {
         button->setEnabled(isOffered);
     };
     offer(showNotes_, player_.hidesNotes());
-    offer(addStep_, isRun);
-    addStep_->setEnabled(isRun && !screen);
+    offer(addStep_, isRun && !screen);
     offer(addQuestion_, isRun && isMain && (!screen || (isStep && !screen->hasQuestion())));
     offer(editQuestion_, isRun && screen && screen->hasQuestion());
-    offer(remove_, isRun && isStep && (screen->hasStep() || !screen->caption.empty()));
+    offer(remove_, isRun && isStep && !outline_.isOnExample() &&
+                       (screen->hasStep() || !screen->caption.empty() || player_.screens().all.size() > 1));
+    const auto hasLog = [](const raft::StartingServer& each) { return !each.log.empty(); };
+    offer(editLogs_, isRun && std::ranges::any_of(example->run.cluster.servers, hasLog));
+    offer(addShown_, !player_.shown());
+    const std::optional<raft::Highlight> thing = selectedThing();
+    const bool isPointedAt = thing && screen && screen->hasStep() &&
+                             std::ranges::count(player_.screens().stepOf(*screen).highlights, *thing) > 0;
+    point_->setText(isPointedAt ? tr("Remove the highlight") : tr("Highlight for the class"));
+    offer(point_, thing.has_value());
     offer(keepEnding_, example && player_.editor() && player_.isWhatIf());
     offer(keepExample_, example && (player_.isWhatIf() || !isMain));
     offer(picture_, example && example->slide && screen);
@@ -253,22 +248,35 @@ void StepEditor::showHint() {
 void StepEditor::takeTexts() {
     const QScopedValueRollback<bool> typing(isTyping_, true);
     const std::string caption = caption_->toPlainText().toStdString();
-    std::string notes = notes_->toPlainText().toStdString();
+    const std::string notes = notes_->toPlainText().toStdString();
     const std::optional<raft::Screen> screen = player_.screen() ? std::optional(*player_.screen()) : std::nullopt;
     if (editsExampleNotes()) {
         raft::Example example = *player_.shown();
-        example.notes = std::exchange(notes, {});
+        example.notes = notes;
         if (example.slide)
             raft::setLines(*example.slide, caption);
-        if (example != *player_.shown())
-            lecture_.replace(player_.position(), std::move(example));
-        if (screen->kind == raft::Screen::Kind::text || sender() == notes_)
-            return;
+        return lecture_.replace(player_.position(), std::move(example), {tr("typing"), sender()->objectName()});
     }
     if (screen)
         player_.editor()->setStep(player_.screens(), *screen, caption, notes);
     else
         player_.editor()->setStep(caption, notes);
+}
+
+std::optional<raft::Highlight> StepEditor::selectedThing() const {
+    using Kind = raft::Screen::Kind;
+    const raft::Screen* screen = player_.editor() ? player_.screen() : nullptr;
+    // An answer has the highlights of its step, which are checked at the moment of the question.
+    if (!screen || screen->kind == Kind::text || screen->kind == Kind::answer ||
+        screen->moment.branch != raft::kMainBranch || !player_.view().selected())
+        return std::nullopt;
+    return scene::highlightOf(*player_.view().selected(), player_.session().cluster());
+}
+
+void StepEditor::togglePointing() {
+    if (const std::optional<raft::Highlight> thing = selectedThing())
+        player_.editor()->togglePointing(raft::Screen(*player_.screen()), *thing);
+    player_.view().select({});
 }
 
 void StepEditor::addStep() {
@@ -295,10 +303,13 @@ void StepEditor::askQuestion(bool isNew) {
     if (edited)
         form->edit(screens.questionOf(*edited), screens.answerOf(*edited));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
-    addWidgets(
-        *new QVBoxLayout(dialog),
-        {makeParagraph("questionAbout", tr("The class is asked at the moment on the stage. The run gives the answer.")),
-         form, buttons});
+    auto* column = new QVBoxLayout(dialog);
+    column->addWidget(makeParagraph(
+        "questionAbout",
+        tr("The class is asked at the moment on the stage. The run gives the answer, or you give your own.")));
+    column->addWidget(form);
+    column->addStretch();
+    column->addWidget(buttons);
     const auto run = std::make_shared<raft::Timeline>(raft::timelineOf(player_.shown()->run));
     run->seek(now, Session::kLookAhead);
     // The editor goes with its example, and the dialog with it.
@@ -317,7 +328,10 @@ void StepEditor::askQuestion(bool isNew) {
     connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     put(true);
-    dialog->resize(std::min(2 * dialog->sizeHint().width(), window()->width() / 2), dialog->sizeHint().height());
+    // With room for three answers, so that the buttons stay where they are.
+    const int answers = 3 * (buttons->sizeHint().height() + column->spacing());
+    dialog->resize(std::min(2 * dialog->sizeHint().width(), window()->width() / 2),
+                   dialog->sizeHint().height() + answers);
     dialog->open();
 }
 
@@ -344,7 +358,7 @@ void StepEditor::setPicture(const QString& path) {
         pictures.pop_back();
     if (!path.isEmpty())
         pictures.push_back(path.toStdString());
-    lecture_.replace(player_.position(), std::move(example));
+    lecture_.replace(player_.position(), std::move(example), {tr("changing the picture")});
 }
 
 } // namespace raftarium

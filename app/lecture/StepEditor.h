@@ -3,41 +3,42 @@
 
 /// The lower half of the panel "Lecture".
 
-#include "app/lecture/LecturePlayer.h"
-
-#include <QWidget>
+#include "app/lecture/LectureOutline.h"
 
 class QLabel;
-class QListWidget;
 class QPlainTextEdit;
 class QPushButton;
 
 namespace raftarium {
 
-/// The steps of the example on the stage, with the caption and the notes of the present one. For a text slide, it has
-/// the points and the picture instead.
+/// Lets the window's Undo and Redo act while a field has the keyboard. What is typed there is an edit of the lecture.
+void leaveUndoToWindow(QWidget& field);
+
+/// The caption and the notes of the step on the stage. For a text slide, it has the points and the picture instead.
 class StepEditor : public QWidget {
     Q_OBJECT
 
 public:
-    /// The player must outlive this object.
-    explicit StepEditor(LecturePlayer& player);
+    /// The arguments must outlive this object.
+    StepEditor(LecturePlayer& player, const LectureOutline& outline);
 
 signals:
-    /// The what-if on the stage should become an example of its own.
+    /// The what-if or the run on the stage should become an example of its own.
     void whatIfWanted();
+    void logsWanted();
 
 private:
     QLayout* makeButtons();
     void refresh();
-    void fillList();
     void showTexts();
     void showButtons();
     void showHint();
-    void chooseRow(int row);
     void takeTexts();
     void addStep();
     void askQuestion(bool isNew);
+    void togglePointing();
+    /// What is selected on the stage, if the present step can point at it.
+    [[nodiscard]] std::optional<raft::Highlight> selectedThing() const;
     void askPicture();
     void setPicture(const QString& path);
     /// Whether the field for notes has those of the whole example.
@@ -47,7 +48,7 @@ private:
 
     LecturePlayer& player_;
     LectureDocument& lecture_;
-    QListWidget* list_;
+    const LectureOutline& outline_;
     QLabel* hint_;
     QPlainTextEdit* caption_;
     QPlainTextEdit* notes_;
@@ -59,6 +60,9 @@ private:
     QPushButton* keepEnding_ = nullptr;
     QPushButton* keepExample_ = nullptr;
     QPushButton* keepRun_ = nullptr;
+    QPushButton* point_ = nullptr;
+    QPushButton* editLogs_ = nullptr;
+    QPushButton* addShown_ = nullptr;
     QPushButton* picture_ = nullptr;
     QPushButton* noPicture_ = nullptr;
     /// True while what was typed goes into the lecture, which may tidy it.

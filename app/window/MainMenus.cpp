@@ -128,10 +128,17 @@ void MainMenus::makeFileMenu() {
 void MainMenus::makeEditMenu() {
     QMenu* menu = window_.menuBar()->addMenu(tr("&Edit"));
     const QString group = tr("Window");
-    undo_ = commands_.command(group, tr("Undo"), {QKeySequence::Undo}, [this] { session_.undo(); });
-    redo_ = commands_.command(group, tr("Redo"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z}, [this] { session_.redo(); });
+    undo_ = commands_.command(group, tr("Undo"), {QKeySequence::Undo}, [this] {
+        work_.lecturePlayer.takesUndo() ? work_.lecturePlayer.undo() : static_cast<void>(session_.undo());
+    });
+    redo_ = commands_.command(group, tr("Redo"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z}, [this] {
+        work_.lecturePlayer.takesUndo() ? work_.lecturePlayer.redo() : static_cast<void>(session_.redo());
+    });
     menu->addActions({undo_, redo_, branches_.bringBack()});
     connect(&session_, &Session::structureChanged, this, &MainMenus::refreshUndo);
+    connect(&work_.lecture, &LectureDocument::stateChanged, this, &MainMenus::refreshUndo);
+    connect(&work_.lecturePlayer, &LecturePlayer::changed, this, &MainMenus::refreshUndo);
+    connect(&lessons_, &LessonPlayer::opened, this, &MainMenus::refreshUndo);
     connect(&session_, &Session::momentChanged, this, [this] {
         if (session_.hidesFuture())
             refreshUndo();
@@ -146,6 +153,14 @@ void MainMenus::makeEditMenu() {
 }
 
 void MainMenus::refreshUndo() {
+    if (work_.lecturePlayer.takesUndo()) {
+        const QUndoStack& stack = work_.lecture.undoStack();
+        undo_->setEnabled(stack.canUndo());
+        undo_->setText(stack.canUndo() ? tr("Undo: %1").arg(stack.undoText()) : tr("Undo"));
+        redo_->setEnabled(stack.canRedo());
+        redo_->setText(stack.canRedo() ? tr("Redo: %1").arg(stack.redoText()) : tr("Redo"));
+        return;
+    }
     const raft::Edit* last = session_.undoable();
     const raft::Edit* next = session_.timeline().undoStack().redoable();
     undo_->setEnabled(last != nullptr);

@@ -144,6 +144,10 @@ BoardPage& Pages::boardOn(PresentationWindow* presentation) {
     connect(board, &BoardPage::exampleWanted, this, [this](const raft::Scenario& run) {
         window_.lecturing().add({run.title, run});
     });
+    connect(board, &BoardPage::correctionWanted, this, [this](const raft::Scenario& run) {
+        if (work_.lecturePlayer.editor())
+            work_.lecturePlayer.changeLogs(run);
+    });
     return *board;
 }
 

@@ -196,6 +196,8 @@ QWidget* makeLecture(const PanelHost& host) {
         QObject::connect(&board, &BoardPage::exampleWanted, visit,
                          [host] { host.window.lecturing().show(host.work.lecture.count() - 1); });
     });
+    QObject::connect(list, &LecturePanel::logsWanted,
+                     [host] { host.window.pages().openBoard().correct(host.work.lecturePlayer.shown()->run.cluster); });
     QObject::connect(list, &LecturePanel::scenarioWanted, [host] { host.window.welcome().openScenarios(); });
     QObject::connect(&lecturing, &LectureCommands::titleWanted, list, &LecturePanel::editTitle);
     return list;

@@ -9,12 +9,12 @@
 
 namespace raft {
 
-std::vector<Stop> stopsOf(const std::shared_ptr<const PlayedLesson>& lesson) {
-    std::vector<Stop> stops;
+std::vector<LessonStop> stopsOf(const std::shared_ptr<const PlayedLesson>& lesson) {
+    std::vector<LessonStop> stops;
     for (std::size_t part = 0; part < lesson->lesson.parts.size(); ++part) {
         const auto& steps = lesson->lesson.parts[part].steps;
         for (std::size_t step = 0; step < steps.size(); ++step) {
-            Stop stop{lesson, part, step};
+            LessonStop stop{lesson, part, step};
             for (std::size_t i = 0; i < steps[step].questions.size(); ++i)
                 stop.questions.push_back(i);
             stops.push_back(std::move(stop));
@@ -23,7 +23,7 @@ std::vector<Stop> stopsOf(const std::shared_ptr<const PlayedLesson>& lesson) {
     return stops;
 }
 
-Guide::Guide(std::vector<Stop> stops, const LessonPosition& from) : stops_(std::move(stops)) {
+Guide::Guide(std::vector<LessonStop> stops, const LessonPosition& from) : stops_(std::move(stops)) {
     go(from.at);
     // The actions that reached a goal are gone, so only an action counts as done.
     isDone_ = from.isDone && step().action.has_value();
@@ -113,12 +113,12 @@ std::vector<Explained> Guide::explained() const {
         const bool isChoice = question.kind == QuestionKind::answers;
         const std::string sign = question.kind == QuestionKind::server ? "S" : "";
         const Choice& right = question.choices[played.right];
-        Explained explained{&question, {}, isChoice ? right.label : sign + valueText(played.answer), false, right.text};
+        Explained explained{&question, {}, answerLabel(question, played), false, right.text};
         if (given_[i]) {
             const std::string& given = *given_[i];
             const auto position = static_cast<std::size_t>(numberIn(given).value_or(1) - 1);
             explained.given = isChoice ? question.choices[position].label : sign + given;
-            explained.isRight = isChoice ? position == played.right : given == valueText(played.answer);
+            explained.isRight = isChoice ? played.isRight(position) : given == valueText(played.answer);
             for (const Choice& choice : question.choices) {
                 const bool isMeant = isChoice ? &choice == &question.choices[position]
                                               : std::find(choice.values.begin(), choice.values.end(),
@@ -137,7 +137,7 @@ std::optional<Reveals> Guide::reveals() const {
         return std::nullopt;
     Reveals all;
     for (std::size_t i = 0; i <= at_; ++i) {
-        const Stop& stop = stops_[i];
+        const LessonStop& stop = stops_[i];
         const Reveals& own = stop.lesson->lesson.parts[stop.part].steps[stop.step].reveals;
         all.insert(own.begin(), own.end());
     }
@@ -162,7 +162,7 @@ void Guide::arrive() {
     scores_[at_] = {all.size(), static_cast<std::size_t>(right)};
 }
 
-void Guide::translate(std::vector<Stop> stops) {
+void Guide::translate(std::vector<LessonStop> stops) {
     RAFT_ASSERT(stops.size() == stops_.size());
     stops_ = std::move(stops);
 }

@@ -15,7 +15,7 @@
 namespace raft {
 
 /// A step to go through, with some of its questions.
-struct Stop {
+struct LessonStop {
     std::shared_ptr<const PlayedLesson> lesson;
     std::size_t part = 0;
     std::size_t step = 0;
@@ -29,7 +29,7 @@ struct Stop {
 };
 
 /// All steps of a lesson, with all their questions.
-std::vector<Stop> stopsOf(const std::shared_ptr<const PlayedLesson>& lesson);
+std::vector<LessonStop> stopsOf(const std::shared_ptr<const PlayedLesson>& lesson);
 
 /// The learner's answer to a question, and its explanation.
 struct Explained {
@@ -75,7 +75,7 @@ class Guide {
 public:
     /// Resumes from a saved position in these stops; there is at least one. Answers that don't fit the stops are
     /// dropped.
-    explicit Guide(std::vector<Stop> stops, const LessonPosition& from = {});
+    explicit Guide(std::vector<LessonStop> stops, const LessonPosition& from = {});
 
     /// What the guide waits for.
     enum class Phase : std::uint8_t {
@@ -88,9 +88,9 @@ public:
 
     // ---- Where the learner is.
     [[nodiscard]] Phase phase() const { return phase_; }
-    [[nodiscard]] const std::vector<Stop>& stops() const { return stops_; }
+    [[nodiscard]] const std::vector<LessonStop>& stops() const { return stops_; }
     [[nodiscard]] std::size_t at() const { return at_; }
-    [[nodiscard]] const Stop& stop() const { return stops_[at_]; }
+    [[nodiscard]] const LessonStop& stop() const { return stops_[at_]; }
     [[nodiscard]] const Lesson& lesson() const { return stop().lesson->lesson; }
     [[nodiscard]] const LessonStep& step() const { return lesson().parts[stop().part].steps[stop().step]; }
     [[nodiscard]] const PlayedPart& part() const { return stop().lesson->parts[stop().part]; }
@@ -140,7 +140,7 @@ public:
     /// Call when the run has reached `place()`.
     void arrive();
     /// Switches to the same stops in another language.
-    void translate(std::vector<Stop> stops);
+    void translate(std::vector<LessonStop> stops);
 
     // ---- The learner's own action.
     /// Checks what the learner has done to the run; the present moment is on the learner's own branch. True if it did
@@ -164,7 +164,7 @@ private:
         EventIndex shownFrom = 0;
     };
 
-    std::vector<Stop> stops_;
+    std::vector<LessonStop> stops_;
     std::size_t at_ = 0;
     Phase phase_ = Phase::reads;
     EventIndex place_ = 0;

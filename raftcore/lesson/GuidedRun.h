@@ -51,7 +51,7 @@ enum class EnterKey : std::uint8_t {
 class GuidedRun {
 public:
     /// Resumes from a saved position in these stops; there is at least one. The shown run must outlive this object.
-    GuidedRun(ShownRun& shown, std::vector<Stop> stops, const LessonPosition& from = {});
+    GuidedRun(ShownRun& shown, std::vector<LessonStop> stops, const LessonPosition& from = {});
 
     [[nodiscard]] const Guide& guide() const { return guide_; }
     /// True while the run is at the lesson's moment, or on its way there; otherwise the learner is exploring.
@@ -82,7 +82,7 @@ public:
     /// Shows the step's hint; the run stays where it is.
     void showHint() { guide_.showHint(); }
     /// Switches to the same stops in another language; nothing else changes.
-    void translate(std::vector<Stop> stops);
+    void translate(std::vector<LessonStop> stops);
 
     // ---- Answering.
     /// Picks an answer; picking it again deselects it.

@@ -9,7 +9,7 @@
 namespace raft {
 
 /// A condition is searched for from the step before it, which an example may lack; so its steps name their events.
-static LessonStep stepAtEvents(const Stop& stop) {
+static LessonStep stepAtEvents(const LessonStop& stop) {
     const PlayedStep& played = stop.lesson->parts[stop.part].steps[stop.step];
     LessonStep step = stop.lesson->lesson.parts[stop.part].steps[stop.step];
     step.moment = placement::AtEvent{played.at, {}};
@@ -20,10 +20,10 @@ static LessonStep stepAtEvents(const Stop& stop) {
     return step;
 }
 
-std::vector<Example> examplesOf(const std::vector<Stop>& stops) {
+std::vector<Example> examplesOf(const std::vector<LessonStop>& stops) {
     std::vector<Example> examples;
-    const Stop* last = nullptr;
-    for (const Stop& stop : stops) {
+    const LessonStop* last = nullptr;
+    for (const LessonStop& stop : stops) {
         const Lesson& lesson = stop.lesson->lesson;
         if (!last || last->lesson != stop.lesson || last->part != stop.part || last->step >= stop.step) {
             Example example{lesson.title, *stop.lesson->parts[stop.part].scenario, lesson};
@@ -70,9 +70,36 @@ TextSlide openingOf(const Example& example) {
     return opening;
 }
 
-std::shared_ptr<const PlayedLesson> playedOf(const Example& example) {
+/// What decides the moments and the answers of an example's steps.
+static std::vector<LessonStep> stepsWithoutWords(Lesson lesson) {
+    forEachText(lesson, [](std::string& text) { text.clear(); });
+    for (LessonStep& step : lesson.parts.front().steps) {
+        step.notes.clear();
+        step.problem = {};
+        for (Question& question : step.questions)
+            question.problem = {};
+    }
+    return std::move(lesson.parts.front().steps);
+}
+
+static std::shared_ptr<const PlayedLesson> withOtherWords(const PlayedLesson& earlier, Lesson lesson) {
+    std::vector<LessonStep>& steps = lesson.parts.front().steps;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const LessonStep& before = earlier.lesson.parts.front().steps[i];
+        steps[i].problem = before.problem;
+        for (std::size_t question = 0; question < before.questions.size(); ++question)
+            steps[i].questions[question].problem = before.questions[question].problem;
+    }
+    return std::make_shared<const PlayedLesson>(PlayedLesson{std::move(lesson), earlier.parts});
+}
+
+std::shared_ptr<const PlayedLesson> playedOf(const Example& example, const PlayedLesson* earlier) {
     Lesson lesson = example.lesson;
     lesson.title = example.title;
+    const Scenario* run = earlier ? earlier->parts.front().scenario.get() : nullptr;
+    if (run && run->cluster == example.run.cluster && run->branches == example.run.branches &&
+        stepsWithoutWords(earlier->lesson) == stepsWithoutWords(lesson))
+        return withOtherWords(*earlier, std::move(lesson));
     // Its steps were checked when they became an example.
     std::vector<Error> problems;
     return std::make_shared<const PlayedLesson>(play(

@@ -81,10 +81,11 @@ Scenario spareRun();
 void forEachText(Lecture& lecture, const std::function<void(std::string&)>& change);
 
 /// One example for each run that these stops follow, with only their steps and questions.
-std::vector<Example> examplesOf(const std::vector<Stop>& stops);
+std::vector<Example> examplesOf(const std::vector<LessonStop>& stops);
 
-/// The answers to an example that has steps.
-std::shared_ptr<const PlayedLesson> playedOf(const Example& example);
+/// The answers to an example that has steps. If only its words differ from those of `earlier`, its run is not played
+/// again.
+std::shared_ptr<const PlayedLesson> playedOf(const Example& example, const PlayedLesson* earlier = nullptr);
 
 /// The run for the class: without what-ifs, and with the example's title.
 Scenario handoutOf(const Example& example);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/lesson/LectureEdits.h"
 
+#include "raftcore/history/scenario/Recording.h"
 #include "raftcore/lesson/MarkupMerge.h"
 #include "raftcore/values/Letters.h"
 
 #include <algorithm>
+#include <cctype>
 
 namespace raft {
 
@@ -22,15 +24,118 @@ LessonStep& stepAt(LessonPart& part, EventIndex events) {
     return *part.steps.insert(place, {placement::AtEvent{events, {}}});
 }
 
-/// A typed line, with the bold words and the code of the text that it replaces.
-static std::string withMarkupOf(const std::string& old, std::string_view typed) {
-    const std::string plain = literalLine(typed);
-    const std::string before = literalLine(withoutMarkup(old));
-    const std::string merged = old == before ? plain : withSameChange(old, before, plain);
-    return withoutMarkup(merged) == withoutMarkup(plain) ? merged : plain;
+bool hasAnswersInOrder(const LessonPart& part) {
+    EventIndex latest = 0;
+    for (const LessonStep& step : part.steps) {
+        if (eventsOf(step.moment) < latest && step.problem.empty())
+            return false;
+        for (const Question& question : step.questions)
+            latest = std::max(latest, question.problem.empty() ? eventsOf(question.shown) : 0);
+    }
+    return true;
 }
 
-std::string captionOf(const LessonStep& step) { return withoutMarkup(partsOf(step).before); }
+bool moveStep(LessonPart& part, std::size_t position, int by) {
+    LessonStep& step = part.steps[position];
+    const EventIndex from = eventsOf(step.moment);
+    if (step.action || step.goal || (from == 0 && by < 0))
+        return false;
+    const EventIndex to = by < 0 ? from - 1 : from + 1;
+    const bool passesNeighbour =
+        by < 0 ? position > 0 && eventsOf(part.steps[position - 1].moment) >= to
+               : position + 1 < part.steps.size() && eventsOf(part.steps[position + 1].moment) <= to;
+    step.moment = placement::AtEvent{to, {}};
+    // An answer that is given at the moment of its question goes along.
+    for (Question& question : step.questions) {
+        if (eventsOf(question.shown) == from)
+            question.shown = step.moment;
+    }
+    return !passesNeighbour && hasAnswersInOrder(part);
+}
+
+Example withLogsOf(const Scenario& board, Example example) {
+    const Timeline before = timelineOf(example.run);
+    Scenario& run = example.run;
+    std::tie(run.cluster.servers, run.cluster.leader, run.cluster.committed) =
+        std::tie(board.cluster.servers, board.cluster.leader, board.cluster.committed);
+    if (!problemsOf(run.cluster).empty())
+        run.cluster = board.cluster;
+    run.outcome.clear();
+    run.waypoints.clear();
+    const Timeline after = timelineOf(run);
+    // Captions that the run no longer reaches live on as steps.
+    if (!example.hasSteps() && after.tree().captions().size() < before.tree().captions().size())
+        example.lesson.parts = {{"run", run.cluster.seed, {}, captionSteps(before, 0, {}, true)}};
+    Scenario recorded = recordingOf(after);
+    std::tie(recorded.title, recorded.author, recorded.license, recorded.view) =
+        std::tie(run.title, run.author, run.license, run.view);
+    // The description of a board lists its logs.
+    recorded.description = run.title == board.title ? board.description : run.description;
+    run = std::move(recorded);
+    if (after.history().actions().size() < before.history().actions().size())
+        example.problem = QT_TRANSLATE_NOOP("text", "with these logs, some actions are impossible, and were left out");
+    else if (example.hasSteps() || !run.bookmarks.empty())
+        example.problem = QT_TRANSLATE_NOOP("text", "this run was changed after its steps were written");
+    if (!example.hasSteps())
+        return example;
+    example.lesson.parts.front().seed = run.cluster.seed;
+    for (LessonStep& step : example.lesson.parts.front().steps) {
+        step.problem = {};
+        for (Question& question : step.questions)
+            question.problem = {};
+    }
+    example.lesson.parts = playedOf(example)->lesson.parts;
+    return example;
+}
+
+/// A text as it is typed: without its markup, except for the stars around bold words.
+static std::string typedText(const std::string& text) {
+    std::string typed;
+    bool isBold = false;
+    for (const TextRun& run : runsOf(text))
+        typed += (std::exchange(isBold, run.isBold) != run.isBold ? "**" : "") + run.text;
+    return isBold ? typed + "**" : typed;
+}
+
+/// Whether Markdown takes the stars around these words for bold, between these two signs.
+static bool canBeBold(char before, std::string_view words, char after) {
+    const auto isSign = [](char each) { return std::ispunct(static_cast<unsigned char>(each)) != 0; };
+    const auto isEdge = [&isSign](char inside, char outside) {
+        return inside != ' ' && outside != '*' && (!isSign(inside) || outside == ' ' || isSign(outside));
+    };
+    return !words.empty() && words.find('*') == std::string_view::npos && isEdge(words.front(), before) &&
+           isEdge(words.back(), after);
+}
+
+/// The opposite of `typedText`, on one line. Stars that cannot stand for bold stay text.
+static std::string writtenText(std::string_view typed) {
+    const std::string line = withoutMarkup(literalLine(typed));
+    std::string text;
+    std::size_t done = 0;
+    for (std::size_t begin = line.find("**"); begin != std::string::npos;
+         begin = line.find("**", std::max(begin + 1, done))) {
+        const std::size_t end = line.find("**", begin + 2);
+        const std::string words = end == std::string::npos ? std::string() : line.substr(begin + 2, end - begin - 2);
+        if (words.empty() ||
+            !canBeBold(begin == 0 ? ' ' : line[begin - 1], words, end + 2 < line.size() ? line[end + 2] : ' '))
+            continue;
+        text += literalText(line.substr(done, begin - done)) + "**" + literalText(words) + "**";
+        done = end + 2;
+    }
+    return text + literalText(line.substr(done));
+}
+
+bool asksForBold(std::string_view typed) { return writtenText(typed) != literalLine(typed); }
+
+/// A typed line, with the code and the links of the text that it replaces.
+static std::string withMarkupOf(const std::string& old, std::string_view typed) {
+    const std::string plain = writtenText(typed);
+    const std::string before = writtenText(typedText(old));
+    const std::string merged = old == before ? plain : withSameChange(old, before, plain);
+    return typedText(merged) == typedText(plain) && withoutMarkup(merged) == withoutMarkup(plain) ? merged : plain;
+}
+
+std::string captionOf(const LessonStep& step) { return typedText(partsOf(step).before); }
 
 void setCaption(LessonStep& step, const std::string& caption) {
     if (caption == captionOf(step))
@@ -43,12 +148,12 @@ std::string captionOf(const Screens& screens, const Screen& screen) {
     if (screen.kind != Screen::Kind::answer)
         return captionOf(screens.stepOf(screen));
     const std::vector<Choice>& choices = screens.questionOf(screen).choices;
-    return choices.empty() ? std::string() : withoutMarkup(choices[screens.answerOf(screen).right].text);
+    return choices.empty() ? std::string() : typedText(choices[screens.answerOf(screen).right].text);
 }
 
 void setReason(Question& question, std::size_t right, const std::string& reason) {
     Choice& choice = question.choices.empty() ? question.choices.emplace_back() : question.choices[right];
-    if (reason != withoutMarkup(choice.text))
+    if (reason != typedText(choice.text))
         choice.text = trimmed(withMarkupOf(choice.text, reason));
 }
 
@@ -73,9 +178,9 @@ static std::string typedParagraph(const std::string& paragraph) {
     if (block.marker == "-")
         block.marker.clear();
     if (block.isText())
-        block.text = withoutMarkup(block.text);
+        block.text = typedText(block.text);
     for (std::vector<std::string>& row : block.rows)
-        std::transform(row.begin(), row.end(), row.begin(), withoutMarkup);
+        std::transform(row.begin(), row.end(), row.begin(), typedText);
     return paragraphOf(block);
 }
 

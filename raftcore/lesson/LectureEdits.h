@@ -3,12 +3,26 @@
 
 #include "raftcore/lesson/Screens.h"
 
-// What a teacher changes in the steps and slides of a lecture. All texts that go in and out here are plain.
+// What a teacher changes in the steps and slides of a lecture. All texts that go in and out here are plain, except that
+// **two stars** stand around bold words.
 
 namespace raft {
 
 /// The step after this many events. If there is none, an empty one is added.
 LessonStep& stepAt(LessonPart& part, EventIndex events);
+
+/// Whether no answer comes after the step that follows its question.
+bool hasAnswersInOrder(const LessonPart& part);
+/// Moves a step one event back (-1) or on (1). False if that would change the order of steps and answers, or part a
+/// step from its action.
+bool moveStep(LessonPart& part, std::size_t position, int by);
+
+/// The example with the servers and logs of `board` to start with. Its actions stay as far as they are possible. It is
+/// marked as changed, and so are the steps and questions that no longer fit.
+Example withLogsOf(const Scenario& board, Example example);
+
+/// Whether a typed text has bold words.
+bool asksForBold(std::string_view typed);
 
 /// What a step says before it asks for an action or sets a goal.
 std::string captionOf(const LessonStep& step);

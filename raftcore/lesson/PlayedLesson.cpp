@@ -222,6 +222,13 @@ Expected<PlayedQuestion> valueAnswer(const Question& question, const RunFacts& f
     return played;
 }
 
+/// Whether its author must have foreseen that several answers can be right. Otherwise that is a mistake.
+bool allowsSeveral(const Question& question) {
+    return std::all_of(question.choices.begin(), question.choices.end(), [](const Choice& each) {
+        return each.condition == "true" || each.condition == "false" || each.condition.ends_with(".couldWin");
+    });
+}
+
 /// For questions whose answer is one of several.
 Expected<PlayedQuestion> chosenAnswer(const Question& question, const RunFacts& facts, PlayedQuestion played) {
     std::string right;
@@ -232,13 +239,13 @@ Expected<PlayedQuestion> chosenAnswer(const Question& question, const RunFacts& 
             return tl::unexpected(atLine(question.choices[i].line, isRight.error()));
         if (*isRight != LessonValue(true))
             continue;
-        played.right = i;
+        (count == 0 ? played.right : played.alsoRight.emplace_back()) = i;
         right += (++count == 1 ? "“" : ", “") + question.choices[i].label + "”";
     }
     if (count == 0)
         return failure(lineName(question.line),
                        {QT_TRANSLATE_NOOP("text", "no answer of Q%1 is right"), {number(question.number)}});
-    if (count > 1)
+    if (count > 1 && !allowsSeveral(question))
         return failure(lineName(question.line), {QT_TRANSLATE_NOOP("text", "several answers of Q%1 are right: %2"),
                                                  {number(question.number), right}});
     return played;
@@ -295,6 +302,19 @@ std::string answerText(const Question& question, const PlayedQuestion& played) {
     if (question.kind == QuestionKind::answers)
         return std::string(1, static_cast<char>('a' + played.right));
     return (question.kind == QuestionKind::server ? "S" : "") + valueText(played.answer);
+}
+
+bool PlayedQuestion::isRight(std::size_t choice) const {
+    return choice == right || std::find(alsoRight.begin(), alsoRight.end(), choice) != alsoRight.end();
+}
+
+std::string answerLabel(const Question& question, const PlayedQuestion& played) {
+    std::vector<std::string> labels;
+    for (std::size_t i = 0; i < question.choices.size(); ++i) {
+        if (question.kind == QuestionKind::answers && played.isRight(i))
+            labels.push_back(question.choices[i].label);
+    }
+    return labels.empty() ? answerText(question, played) : listOf(labels);
 }
 
 static PlayedPart playPart(LessonPart& part, const ScenarioFinder& find) {

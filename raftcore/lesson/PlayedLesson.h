@@ -22,6 +22,10 @@ struct PlayedQuestion {
     LessonValue answer{};
     /// The position of the choice that explains the right answer.
     std::size_t right = 0;
+    /// The later choices that are right, too.
+    std::vector<std::size_t> alsoRight{};
+
+    [[nodiscard]] bool isRight(std::size_t choice) const;
 };
 
 /// A step's moment, as a number of events.
@@ -55,7 +59,7 @@ struct PlayedLesson {
 using ScenarioFinder = std::function<tl::expected<Scenario, std::vector<Error>>(const LessonPart& part)>;
 
 /// Plays all runs of a lesson. Every problem is added to `problems`, with its line: a moment that never comes, a
-/// mistake in an expression, or not exactly one right answer. Its step or question gets it too, and has no valid
+/// mistake in an expression, or no right answer or too many. Its step or question gets it too, and has no valid
 /// result.
 PlayedLesson play(Lesson lesson, const ScenarioFinder& find, std::vector<Error>& problems);
 
@@ -69,6 +73,9 @@ Expected<PlayedQuestion> answer(const Question& question, const Timeline& timeli
 
 /// The right answer as the course writes it: "2", "S3", or "a" for the first choice.
 std::string answerText(const Question& question, const PlayedQuestion& played);
+
+/// The same as people read it: a choice by its label, and several with commas between them.
+std::string answerLabel(const Question& question, const PlayedQuestion& played);
 
 /// Whether two clusters are in the same state as far as the user can tell: servers, links, messages and settings, but
 /// not timers. A partition equals a set of cuts that separates the same servers.

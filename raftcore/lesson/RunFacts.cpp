@@ -41,6 +41,25 @@ std::optional<std::uint64_t> countIn(const Values& values) {
 /// S1.log[2]: the term there, or null.
 LessonValue termAt(const Log& log, Index index) { return log.has(index) ? whole(log.termAt(index)) : LessonValue(); }
 
+/// Whether a majority of its voters is running, can be reached, and has no log that is more up to date (§5.4.1).
+bool couldWin(const Cluster& cluster, const Host& candidate) {
+    const auto endOf = [](const Host& host) {
+        const Log& log = host.server.state().persistent.log;
+        return std::pair(log.lastTerm(), log.lastIndex());
+    };
+    const Network& network = cluster.network();
+    ServerSet votes;
+    for (const Host& voter : cluster.hosts()) {
+        const bool isReached = voter.id() == candidate.id() || (!network.isCut(candidate.id(), voter.id()) &&
+                                                                !network.isCut(voter.id(), candidate.id()));
+        if (voter.isActive() && isReached && endOf(voter) <= endOf(candidate))
+            votes.insert(voter.id());
+    }
+    const Configuration& members = candidate.server.state().configuration;
+    const bool isVoter = members.voters.contains(candidate.id()) || members.outgoing.contains(candidate.id());
+    return candidate.isActive() && isVoter && members.isMajority(votes);
+}
+
 /// A field that has one value.
 Expected<LessonValue> plainField(const Cluster& cluster, const Host& host, const ServerState& state,
                                  const std::string& name, bool isLast) {
@@ -76,6 +95,8 @@ Expected<LessonValue> plainField(const Cluster& cluster, const Host& host, const
         return whole(log.lastIndex() - log.baseIndex());
     if (is("voters"))
         return listValue(state.configuration.voters);
+    if (is("couldWin"))
+        return LessonValue(couldWin(cluster, host));
     if (is("lastAnswer")) {
         const auto answer = lastAnswer(cluster, host.id());
         return answer ? LessonValue(*answer) : LessonValue();

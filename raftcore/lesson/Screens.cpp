@@ -55,12 +55,12 @@ static void addBookmarkScreens(Screens& screens, const Timeline& timeline, Branc
     }
 }
 
-Screens screensOf(const Example& example, const Timeline& timeline, Misfits misfits) {
+Screens screensOf(const Example& example, const Timeline& timeline, Misfits misfits, const PlayedLesson* earlier) {
     if (example.slide)
         return {{{Screen::Kind::text, {}, example.title, {}, *example.slide}}};
     Screens screens;
     if (example.hasSteps()) {
-        screens.played = playedOf(example);
+        screens.played = playedOf(example, earlier);
         for (std::size_t i = 0; i < screens.played->parts.front().steps.size(); ++i)
             addStepScreens(screens, i, misfits);
     }

@@ -48,7 +48,8 @@ struct Screens {
 /// Steps and questions that do not fit their run are there for their author, but not for a class.
 enum class Misfits : std::uint8_t { kept, leftOut };
 
-/// The main branch, and then each other ending. `timeline` has the example's run.
-Screens screensOf(const Example& example, const Timeline& timeline, Misfits misfits = Misfits::kept);
+/// The main branch, and then each other ending. `timeline` has the example's run. `earlier` is as for `playedOf`.
+Screens screensOf(const Example& example, const Timeline& timeline, Misfits misfits = Misfits::kept,
+                  const PlayedLesson* earlier = nullptr);
 
 } // namespace raft

@@ -7,6 +7,7 @@
 #include "widgets/explore/BoardView.h"
 #include "widgets/explore/StepPictures.h"
 #include "widgets/jobs/BackgroundTask.h"
+#include "widgets/scene/logs/ShownLogs.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/JoinedText.h"
 
@@ -61,8 +62,50 @@ BoardPage::BoardPage(const Session& session, const Player& player, const ViewSta
 }
 
 void BoardPage::open() {
+    setCorrecting(false);
     cover();
     setFocus();
+}
+
+void BoardPage::setCorrecting(bool isCorrecting) {
+    isCorrecting_ = isCorrecting;
+    addExample_->setText(isCorrecting ? tr("Change the example") : tr("Add to lecture"));
+    // These two would leave the example as it is.
+    showMe_->setVisible(!isCorrecting);
+    startWith_->setVisible(!isCorrecting);
+}
+
+/// The opposite of `startScenario`.
+static scene::Board boardOfStart(const raft::ClusterConfiguration& start) {
+    const raft::Cluster cluster(start);
+    scene::Board board;
+    raft::explore::TableNotes& notes = board.table.notes;
+    notes = {scene::fillersIn(cluster) + 1, start.leader, start.committed};
+    raft::Term latest = 0;
+    for (const raft::Host& host : cluster.hosts()) {
+        const raft::PersistentState& state = host.server.state().persistent;
+        std::vector<raft::Term>& row = board.table.logs.emplace_back();
+        for (raft::Index index = notes.firstIndex; index <= state.log.lastIndex(); ++index)
+            row.push_back(state.log.has(index) ? state.log.termAt(index) : 0);
+        notes.currentTerms.push_back(state.currentTerm);
+        latest = std::max(latest, state.log.lastTerm());
+        if (host.stopped)
+            board.stopped.insert(host.id());
+    }
+    // Terms that only follow from the logs must follow their correction, too.
+    if (std::ranges::count(notes.currentTerms, latest) == std::ssize(notes.currentTerms))
+        notes.currentTerms.clear();
+    board.cursor = scene::entryId(1, notes.firstIndex);
+    return board;
+}
+
+void BoardPage::correct(const raft::ClusterConfiguration& start) {
+    setCorrecting(true);
+    scene::Board board = boardOfStart(start);
+    const auto valid = raft::explore::validate(board.table);
+    if (valid)
+        return board_->setBoard(std::move(board));
+    showProblem(tr("These logs do not fit on the board. %1").arg(errorText(valid.error())));
 }
 
 void BoardPage::leave() {
@@ -192,7 +235,7 @@ void BoardPage::followTable() {
     lastTerm_->setValue(static_cast<int>(table.notes.premises.lastTerm));
     showProblem({});
     isPlayWanted_ = isExampleWanted_ = false;
-    addExample_->setText(tr("Add to lecture"));
+    setCorrecting(isCorrecting_);
     if (answer_ && answer_->logs == table.logs && answer_->notes == table.notes)
         return board_->mark(answer_->reply.cells);
     delay_.start();
@@ -344,7 +387,9 @@ void BoardPage::showRun() {
 }
 
 void BoardPage::startWithLogs() {
-    if (answer_ && answer_->reply.start)
+    if (isCorrecting_)
+        addToLecture();
+    else if (answer_ && answer_->reply.start)
         emit runWanted(startScenario());
 }
 
@@ -352,6 +397,10 @@ void BoardPage::addToLecture() {
     isExampleWanted_ = !answer_ || !answer_->reply.start;
     if (isExampleWanted_)
         return;
+    if (isCorrecting_) {
+        emit correctionWanted(startScenario());
+        return;
+    }
     addExample_->setText(tr("✓ Added"));
     emit exampleWanted(startScenario());
 }

@@ -35,6 +35,9 @@ public:
     void open();
     /// Writes the logs of the present moment on the board.
     void takePresentLogs();
+    /// Writes the logs with which an example starts on the board, and offers to change them there. That lasts until the
+    /// board is opened again.
+    void correct(const raft::ClusterConfiguration& start);
     /// True until the board has its answer.
     [[nodiscard]] bool isSearching() const;
 
@@ -46,6 +49,7 @@ public:
 
 signals:
     void exampleWanted(const raft::Scenario& scenario);
+    void correctionWanted(const raft::Scenario& scenario);
     void closed();
     /// The user wants to open a run: the one that leads to the logs, or one that starts with them.
     void runWanted(const raft::Scenario& scenario);
@@ -76,6 +80,7 @@ private:
     QPushButton* addButton(QLayout& layout, const char* name, const QString& text, const std::function<void()>& act);
 
     void leave();
+    void setCorrecting(bool isCorrecting);
     void followTable();
     void search();
     void showAnswers();
@@ -109,6 +114,7 @@ private:
     /// True if Play was pressed by key before the answer came.
     bool isPlayWanted_ = false;
     bool isExampleWanted_ = false;
+    bool isCorrecting_ = false;
     /// Invariant: `answer_` is about the logs that the table shows.
     std::optional<Answer> answer_;
     std::optional<Answer> earlierAnswer_;

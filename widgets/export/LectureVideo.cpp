@@ -63,8 +63,7 @@ private:
             const raft::Choice right =
                 question.choices.empty() ? raft::Choice() : question.choices[played.questions[i].right];
             arriveAt(shown, false);
-            show({"✓ " + (right.label.empty() ? raft::answerText(question, played.questions[i]) : right.label),
-                  raft::withoutMarkup(question.text)});
+            show({"✓ " + raft::answerLabel(question, played.questions[i]), raft::withoutMarkup(question.text)});
             tell(right.text);
         }
     }

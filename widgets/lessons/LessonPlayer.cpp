@@ -88,7 +88,7 @@ void LessonPlayer::take(const scene::Id& thing) {
 }
 
 void LessonPlayer::begin(LessonSource source, const raft::LessonPosition& from) {
-    std::vector<raft::Stop> stops = source.stops ? source.stops() : std::vector<raft::Stop>();
+    std::vector<raft::LessonStop> stops = source.stops ? source.stops() : std::vector<raft::LessonStop>();
     if (stops.empty())
         return;
     source_ = std::move(source);
@@ -242,7 +242,7 @@ void LessonPlayer::startAgain() {
     if (!lesson_)
         return;
     QStringList solved;
-    for (const raft::Stop& stop : guide()->stops()) {
+    for (const raft::LessonStop& stop : guide()->stops()) {
         if (const QString path = solutionPath(source_, stop); QFile::exists(path))
             solved += path;
     }

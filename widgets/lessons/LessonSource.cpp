@@ -25,10 +25,10 @@ LessonSource introduction() { return {introductionStops, 0, 0, {{kIntroduction, 
 
 LessonSource courseLesson(std::uint32_t number, const std::vector<std::uint32_t>& missed) {
     const auto stops = [number, missed] {
-        std::vector<raft::Stop> all = questionStops(missed);
-        for (raft::Stop& stop : all)
+        std::vector<raft::LessonStop> all = questionStops(missed);
+        for (raft::LessonStop& stop : all)
             stop.isAgain = true;
-        const std::vector<raft::Stop> own = lessonStops(number);
+        const std::vector<raft::LessonStop> own = lessonStops(number);
         all.insert(all.end(), own.begin(), own.end());
         return all;
     };
@@ -42,7 +42,7 @@ LessonSource courseLesson(std::uint32_t number, const std::vector<std::uint32_t>
 static LessonSource lecturersPlan(std::size_t position) {
     const auto stops = [position] {
         const std::vector<raft::Plan> plans = shippedPlans();
-        return position < plans.size() ? planStops(plans[position]) : std::vector<raft::Stop>();
+        return position < plans.size() ? planStops(plans[position]) : std::vector<raft::LessonStop>();
     };
     return {stops, 0, 0, {{kPlan, static_cast<int>(position)}}};
 }

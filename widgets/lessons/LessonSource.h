@@ -15,7 +15,7 @@ namespace raftarium {
 
 /// A lesson that can be opened. Each call of `stops` returns its stops in the current language.
 struct LessonSource {
-    std::function<std::vector<raft::Stop>()> stops;
+    std::function<std::vector<raft::LessonStop>()> stops;
     /// Its number in the course, from 1; 0 for any other lesson.
     std::uint32_t number = 0;
     /// How many of the stops come before the lesson's own: questions that are asked again.

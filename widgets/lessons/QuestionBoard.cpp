@@ -51,7 +51,7 @@ scene::SlideText QuestionBoard::paragraphs() const {
             text.push_back({line.text, line.role == scene::LessonLine::Role::quiet ? Style::quiet : Style::plain});
         return text;
     }
-    const raft::Stop& stop = guide.stop();
+    const raft::LessonStop& stop = guide.stop();
     const raft::LessonStep& step = guide.step();
     // Of several answers, those that the class has read already give way to the latest.
     for (const std::size_t position : stop.questions) {

@@ -6,11 +6,14 @@
 #include <QWidget>
 
 class QComboBox;
+class QFormLayout;
 class QLabel;
 class QLineEdit;
 
-/// Asks about one moment of a run, which then gives the answer.
+/// Asks about one moment of a run. The run gives the answer, or the author does.
 namespace raftarium {
+
+class AnswerRows;
 
 class QuestionForm : public QWidget {
     Q_OBJECT
@@ -42,8 +45,15 @@ signals:
 
 private:
     void fillSubjects();
+    void followSubject(int position);
+    [[nodiscard]] bool isAsBefore() const;
+    [[nodiscard]] bool hasOwnAnswers() const;
+    [[nodiscard]] std::vector<raft::Choice> ownChoices() const;
+    [[nodiscard]] QString whatOwnAnswersLack(const raft::PlayedQuestion* played) const;
     [[nodiscard]] raft::Question question(raft::EventIndex now) const;
 
+    QFormLayout* form_;
+    AnswerRows* answers_;
     QComboBox* about_;
     QComboBox* server_;
     QLineEdit* question_;

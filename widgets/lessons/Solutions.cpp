@@ -14,7 +14,7 @@
 
 namespace raftarium {
 
-QString solutionPath(const LessonSource& source, const raft::Stop& stop) {
+QString solutionPath(const LessonSource& source, const raft::LessonStop& stop) {
     if (source.key.isEmpty() || !stop.lesson->lesson.parts[stop.part].steps[stop.step].goal)
         return {};
     // The key of a lesson of the course also has the questions that are asked again.

@@ -19,7 +19,7 @@ struct Solution {
 };
 
 /// Where the solution of a stop is kept; empty for a stop without a task, and for a lesson that was never saved.
-QString solutionPath(const LessonSource& source, const raft::Stop& stop);
+QString solutionPath(const LessonSource& source, const raft::LessonStop& stop);
 /// Keeps a timeline at its present moment. `begin` is the task's moment in the main branch.
 raft::Expected<void> keepSolution(const QString& path, const raft::Timeline& timeline, raft::EventIndex begin);
 /// Nothing if there is none, or if it was for a task that began differently than in this timeline.

@@ -54,6 +54,13 @@ TextSlidePainter::TextSlidePainter(std::string title, raft::TextSlide slide, con
     }
 }
 
+TextSlidePainter TextSlidePainter::withWords(std::string title, std::vector<std::string> paragraphs) const {
+    TextSlidePainter other = *this;
+    other.title_ = std::move(title);
+    other.slide_.paragraphs = std::move(paragraphs);
+    return other;
+}
+
 /// In a grid with as many columns as make the pictures largest.
 static Illustrations arranged(const std::vector<QImage>& pictures, const QRectF& room) {
     const double gap = pictures.size() > 1 ? room.height() / 30 : 0;

@@ -23,6 +23,9 @@ public:
     /// Reads the pictures. With `isTitle`, the slide opens a lecture.
     TextSlidePainter(std::string title, raft::TextSlide slide, const std::string& folder, bool isTitle);
 
+    /// The same slide with other words. Its pictures are not read again.
+    [[nodiscard]] TextSlidePainter withWords(std::string title, std::vector<std::string> paragraphs) const;
+
     [[nodiscard]] const std::string& title() const { return title_; }
     [[nodiscard]] const raft::TextSlide& slide() const { return slide_; }
     [[nodiscard]] bool isTitle() const { return isTitle_; }

@@ -227,21 +227,21 @@ std::shared_ptr<const raft::PlayedLesson> playedLesson(const raft::Lesson& lesso
 std::string introductionText() { return contentOf(QStringLiteral(":/lessons/five-minutes.md")); }
 
 /// The stops of a shipped lesson, which is known to be valid.
-static std::vector<raft::Stop> shippedStops(const raft::Lesson& lesson) {
+static std::vector<raft::LessonStop> shippedStops(const raft::Lesson& lesson) {
     std::vector<raft::Error> problems;
     const auto played = playedLesson(lesson, {}, problems);
     RAFT_ASSERT(played);
     return raft::stopsOf(played);
 }
 
-std::vector<raft::Stop> introductionStops() {
+std::vector<raft::LessonStop> introductionStops() {
     auto lessons = raft::readLessons(introductionText());
     RAFT_ASSERT(lessons);
     translate(lessons->front());
     return shippedStops(lessons->front());
 }
 
-std::vector<raft::Stop> lessonStops(std::uint32_t number) {
+std::vector<raft::LessonStop> lessonStops(std::uint32_t number) {
     for (const raft::Lesson& lesson : shippedLessons()) {
         if (lesson.number == number)
             return shippedStops(lesson);
@@ -279,8 +279,8 @@ std::uint32_t lessonWith(const QString& scenario) {
     return 0;
 }
 
-std::vector<raft::Stop> questionStops(const std::vector<std::uint32_t>& questions) {
-    std::vector<raft::Stop> all;
+std::vector<raft::LessonStop> questionStops(const std::vector<std::uint32_t>& questions) {
+    std::vector<raft::LessonStop> all;
     for (const raft::Lesson& lesson : shippedLessons()) {
         const auto isWanted = [&questions](const raft::Question& question) {
             return std::find(questions.begin(), questions.end(), question.number) != questions.end();
@@ -291,12 +291,12 @@ std::vector<raft::Stop> questionStops(const std::vector<std::uint32_t>& question
             });
         });
         if (hasAny)
-            for (raft::Stop& stop : lessonStops(lesson.number))
+            for (raft::LessonStop& stop : lessonStops(lesson.number))
                 all.push_back(std::move(stop));
     }
-    std::vector<raft::Stop> stops;
+    std::vector<raft::LessonStop> stops;
     for (const std::uint32_t number : questions) {
-        for (const raft::Stop& stop : all) {
+        for (const raft::LessonStop& stop : all) {
             const auto& asked = stop.lesson->lesson.parts[stop.part].steps[stop.step].questions;
             for (const std::size_t position : stop.questions) {
                 if (asked[position].number != number)
@@ -312,19 +312,19 @@ std::vector<raft::Stop> questionStops(const std::vector<std::uint32_t>& question
     return stops;
 }
 
-std::vector<raft::Stop> planStops(const raft::Plan& plan) {
-    std::vector<raft::Stop> stops;
+std::vector<raft::LessonStop> planStops(const raft::Plan& plan) {
+    std::vector<raft::LessonStop> stops;
     // Activities without the program: a break, a discussion in pairs.
     std::string meanwhile;
     for (const raft::PlanItem& item : plan.items) {
-        std::vector<raft::Stop> some = questionStops(item.questions);
+        std::vector<raft::LessonStop> some = questionStops(item.questions);
         for (const std::uint32_t lesson : item.lessons) {
-            for (raft::Stop& stop : lessonStops(lesson))
+            for (raft::LessonStop& stop : lessonStops(lesson))
                 some.push_back(std::move(stop));
         }
         if (some.empty())
             meanwhile += (meanwhile.empty() ? "" : " · ") + item.text;
-        for (raft::Stop& stop : some) {
+        for (raft::LessonStop& stop : some) {
             stop.note = meanwhile.empty() ? item.text : std::exchange(meanwhile, {}) + " · " + item.text;
             stops.push_back(std::move(stop));
         }

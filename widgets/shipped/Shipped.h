@@ -72,20 +72,20 @@ std::shared_ptr<const raft::PlayedLesson> playedLesson(const raft::Lesson& lesso
                                                        std::vector<raft::Error>& problems);
 
 /// "Raft in five minutes", which comes before the course and has no number.
-std::vector<raft::Stop> introductionStops();
+std::vector<raft::LessonStop> introductionStops();
 /// Its file, in English.
 std::string introductionText();
 /// The stops of a lesson of the course, by its number from 1; none if there is no such lesson.
-std::vector<raft::Stop> lessonStops(std::uint32_t number);
+std::vector<raft::LessonStop> lessonStops(std::uint32_t number);
 /// The first run of a lesson of the course, at the moment of the first step: what comes later would answer its
 /// questions. Nothing if there is no such lesson.
 std::optional<raft::Timeline> lessonBeginning(std::uint32_t number);
 /// The first lesson of the course with this scenario, by its number; 0 if there is none.
 std::uint32_t lessonWith(const QString& scenario);
 /// The steps with these questions of the course, in this order.
-std::vector<raft::Stop> questionStops(const std::vector<std::uint32_t>& questions);
+std::vector<raft::LessonStop> questionStops(const std::vector<std::uint32_t>& questions);
 /// All questions and lessons of a plan, each with what the plan says about it.
-std::vector<raft::Stop> planStops(const raft::Plan& plan);
+std::vector<raft::LessonStop> planStops(const raft::Plan& plan);
 
 /// The same as a lecture. What the class does without the program stands in the notes.
 raft::Lecture lectureOf(const raft::Plan& plan);

@@ -36,10 +36,14 @@ std::string asOlderStep(const std::string& caption) {
 
 bool hasOnlyCaptions(const Example& example) {
     const auto repeats = [](LessonStep step, const LessonStep& caption) {
+        const std::vector<TextRun> runs = runsOf(step.text);
+        const bool hasBold = std::any_of(runs.begin(), runs.end(), [](const TextRun& each) { return each.isBold; });
         const std::string words = comparable(std::exchange(step.text, caption.text));
         step.line = caption.line;
         step.notes = caption.notes;
-        return step == caption && (words == comparable(caption.text) || words == comparable(asOlderStep(caption.text)));
+        // A bookmark cannot hold bold words.
+        return step == caption &&
+               (words == comparable(caption.text) ? !hasBold : words == comparable(asOlderStep(caption.text)));
     };
     const std::vector<LessonStep>& steps = example.lesson.parts.front().steps;
     const std::vector<LessonStep> captions = stepsFromCaptions(example.run);

@@ -11,7 +11,7 @@ TEST_F(Teaching, ARunThatWasCorrectedByHandIsMarked) {
     raft::replaceAll(text, "`leader`", "`S9.term`");
     openText(text);
     talk().show(1);
-    EXPECT_TRUE(find<QListWidget>("examples")->item(1)->text().contains(u'⚠'));
+    EXPECT_TRUE(outline().item(1)->text().contains(u'⚠'));
     EXPECT_TRUE(steps().starts_with("⚠ Question: Who"));
     present();
     EXPECT_EQ(projected("questionBoard"), "All three have just rebooted.") << "the class gets no wrong answer";

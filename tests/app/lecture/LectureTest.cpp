@@ -87,7 +87,7 @@ TEST_F(Lectures, HoldRunsBoardsScenariosAndQuestions) {
     addQuestion();
     saveAndReopen();
 
-    ASSERT_EQ(find<QListWidget>("examples")->count(), 4);
+    ASSERT_EQ(lecture().count(), 4);
     EXPECT_GE(lecture().at(0).run.bookmarks.size(), 2U);
     EXPECT_EQ(lecture().at(1).run.cluster.servers.size(), 7U);
     for (int i = 0; i < 4; ++i)
@@ -163,17 +163,19 @@ TEST_F(Lectures, TheShownExampleFollowsWhenTheListIsReordered) {
     for (const char* name : {"figure-7", "figure-8", "without-the-vote-on-disk"})
         addScenario(name);
     talk().show(1);
-    auto* list = find<QListWidget>("examples");
+    auto* list = find<QListWidget>("lectureOutline");
     // What a drop does; there is no dragging without a screen.
-    list->model()->moveRow({}, 0, {}, 3);
+    list->model()->moveRow({}, 0, {}, list->count());
     EXPECT_TRUE(lecture().at(2).title.starts_with("Figure 7"));
     EXPECT_EQ(talk().position(), 0);
     list->setFocus();
+    list->setCurrentRow(list->count() - 1);
+    key(Qt::Key_Return);
     key(Qt::Key_Up, Qt::AltModifier);
     key(Qt::Key_Delete);
     EXPECT_EQ(lecture().count(), 2);
-    list->actions().constLast()->trigger();
-    EXPECT_TRUE(list->item(1)->text().startsWith("2  Figure 7"));
+    key(Qt::Key_Z, Qt::ControlModifier);
+    EXPECT_EQ(list->findItems("2  Figure 7", Qt::MatchStartsWith).size(), 1);
 }
 
 TEST_F(Lectures, TitlesNotesAndCaptionsStayText) {
@@ -198,9 +200,9 @@ TEST_F(Lectures, TitlesNotesAndCaptionsStayText) {
 }
 
 TEST_F(Lectures, EveryPlaylistCanBeSavedWithTheSameAnswers) {
-    const auto answersOf = [](const std::vector<raft::Stop>& stops) {
+    const auto answersOf = [](const std::vector<raft::LessonStop>& stops) {
         std::string answers;
-        for (const raft::Stop& stop : stops) {
+        for (const raft::LessonStop& stop : stops) {
             for (const std::size_t i : stop.questions)
                 answers += raft::answerText(stop.lesson->lesson.parts[stop.part].steps[stop.step].questions[i],
                                             stop.lesson->parts[stop.part].steps[stop.step].questions[i]);

@@ -44,10 +44,36 @@ protected:
     }
     std::string steps() {
         QStringList rows;
-        for (const QListWidgetItem* row : find<QListWidget>("steps")->findItems({}, Qt::MatchContains))
-            rows += row->text().left(22).trimmed();
+        for (const QListWidgetItem* row : outline().findItems({}, Qt::MatchContains)) {
+            if (row->text().startsWith(' '))
+                rows += row->text().trimmed().left(22).trimmed();
+        }
         return rows.join('|').toStdString();
     }
+    QListWidget& outline() { return *find<QListWidget>("lectureOutline"); }
+    /// Clicks the first row of the outline that has these words.
+    void clickRow(const QString& words) {
+        QCoreApplication::processEvents();
+        const QListWidgetItem* row = outline().findItems(words, Qt::MatchContains).value(0);
+        ASSERT_NE(row, nullptr) << words.toStdString();
+        outline().scrollToItem(row);
+        QTest::mouseClick(outline().viewport(), Qt::LeftButton, {}, outline().visualItemRect(row).center());
+    }
+    /// Chooses an entry of the menu "Add…", or of its submenu.
+    void chooseToAdd(const QStringList& entryTexts) {
+        press("addToLecture");
+        QAction* entry = qobject_cast<QMenu*>(QApplication::activePopupWidget())->menuAction();
+        QApplication::activePopupWidget()->close();
+        for (const QString& text : entryTexts) {
+            const QList<QAction*> entries = entry->menu()->actions();
+            const auto found = std::ranges::find(entries, text, &QAction::text);
+            ASSERT_NE(found, entries.end()) << text.toStdString();
+            entry = *found;
+        }
+        entry->trigger();
+    }
+    void undo() { key(Qt::Key_Z, Qt::ControlModifier); }
+    void redo() { key(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier); }
     void addFigure8() {
         window().files().openShipped("figure-8", {});
         key(Qt::Key_D, Qt::ControlModifier);

@@ -152,10 +152,7 @@ TEST_F(Teaching, PresentGoesOnWhereThePresentationWasLeft) {
 
 TEST_F(Teaching, LogsFromTheBoardComeBackAsTheShownExample) {
     addFigure8();
-    press("addRun");
-    QAction* entry = qobject_cast<QMenu*>(QApplication::activePopupWidget())->actions().at(1);
-    QApplication::activePopupWidget()->close();
-    entry->trigger();
+    chooseToAdd({"Logs from the board…"});
 
     find<QPushButton>("logsFigure7")->click();
     ASSERT_TRUE(tests::eventually([this] { return find<QPushButton>("logsToLecture")->isEnabled(); }));
@@ -256,8 +253,8 @@ TEST_F(Teaching, UndoTakesBackACaptionAndThenTheAction) {
 
     EXPECT_EQ(lecture().at(0), before);
     EXPECT_EQ(steps(), rows);
-    session().redo();
-    session().redo();
+    redo();
+    redo();
     EXPECT_NE(steps().find("S1 is back"), std::string::npos);
 }
 
@@ -328,10 +325,10 @@ TEST_F(Teaching, ATypedCaptionIsUndoneAndRedoneAsAWhole) {
     const QString before = session().caption();
     typeInto("stepCaption", "Mine");
 
-    session().undo();
+    undo();
     EXPECT_EQ(session().caption(), before);
 
-    session().redo();
+    redo();
     EXPECT_EQ(session().caption(), "Mine");
 }
 

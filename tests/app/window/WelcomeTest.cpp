@@ -271,7 +271,7 @@ TEST_F(WelcomeTest, OpensALecture) {
     key(Qt::Key_Return);
 
     EXPECT_EQ(window().workspace().lecture.title(), "Raft: why a majority is not enough");
-    EXPECT_TRUE(find<QWidget>("examples")->isVisible());
+    EXPECT_TRUE(find<QWidget>("lectureOutline")->isVisible());
     EXPECT_TRUE(find<QLabel>("textSlide")->text().startsWith("What you know"));
 }
 

@@ -65,7 +65,7 @@ protected:
 
 TEST_F(Introduction, HasOneIdeaPerStepInAtMostTwoShortSentences) {
     constexpr std::size_t kMostWords = 28;
-    for (const Stop& stop : guide().stops()) {
+    for (const LessonStop& stop : guide().stops()) {
         const StepText text = partsOf(guide().lesson().parts[stop.part].steps[stop.step]);
         for (const std::string& said : {text.before, text.after}) {
             const auto sentences = std::count_if(said.begin(), said.end(), [](char c) { return c == '.' || c == '?'; });

@@ -117,6 +117,33 @@ TEST(LectureFiles, MarkupGoesWithTheLastOfItsWords) {
     EXPECT_TRUE(writeLecture(lecture).value().ends_with("\n- Read of by with [care](b).\n")) << *writeLecture(lecture);
 }
 
+TEST(LectureFiles, TwoStarsMakeWordsBoldOnlyWhereMarkdownAgrees) {
+    for (const auto& [typed, written] : {std::pair("a **b c** d", "a **b c** d"),
+                                         {"**a**, **b_**", R"(**a**, **b\_**)"},
+                                         {"2 ** 3 ** 4", R"(2 \*\* 3 \*\* 4)"},
+                                         {"a**.**b", R"(a\*\*.\*\*b)"},
+                                         {"**open", R"(\*\*open)"}}) {
+        LessonStep step;
+        setCaption(step, typed);
+        EXPECT_EQ(step.text, written);
+        EXPECT_EQ(captionOf(step), typed);
+    }
+}
+
+TEST(LectureFiles, OtherWordsDoNotPlayTheRunAgain) {
+    Example example =
+        lectureIn("# A\n\n## B\n\nScenario **`first-election`** (seed 7)\n\n1. `{\"events\":4}` [S1] Old.\n")
+            .examples.at(0);
+    const auto first = playedOf(example);
+    setCaption(example.lesson.parts.front().steps.front(), "New.");
+    const auto second = playedOf(example, first.get());
+    EXPECT_EQ(second->parts.front().scenario, first->parts.front().scenario);
+    EXPECT_EQ(second->lesson.parts.front().steps.front().text, "New.");
+
+    ASSERT_TRUE(moveStep(example.lesson.parts.front(), 0, 1));
+    EXPECT_EQ(playedOf(example, second.get())->parts.front().steps.front().at, 5U);
+}
+
 TEST(LectureFiles, CaptionsOfAnOlderVersionAreStillCaptions) {
     std::string text = withChange(lectureText("a466eb1.md"), "\"S3 times out", "\"`S3` _times_ *out*");
     text = withChange(text, "[] S3 times out", "[] ˋS3ˋ _times_ ∗out∗");

@@ -154,8 +154,6 @@ void Promises::compare() {
         }
     }
     before_ = std::move(now);
-    const auto* next = std::get_if<raft::edit::Mark>(timeline.undoStack().redoable());
-    replacedByRedo_ = next ? next->before : std::nullopt;
 }
 
 /// Whether undo has just reverted the actions in a branch, or the whole branch.
@@ -163,10 +161,6 @@ bool Promises::isUndone(raft::BranchId branch) const {
     const raft::Edit* undone = session_->timeline().undoStack().redoable();
     const auto* act = undone ? std::get_if<raft::edit::Act>(undone) : nullptr;
     const auto* start = undone ? std::get_if<raft::edit::StartBranch>(undone) : nullptr;
-    // An action that continues an example makes its branch the main one, and undo takes back both at once.
-    if (act && branch == raft::kMainBranch && document_->isExample() &&
-        std::ranges::count(before_.at(branch).actions, act->placed) > 0)
-        return true;
     return (act && act->branch == branch) || (start && start->branch == branch);
 }
 
@@ -194,15 +188,6 @@ bool Promises::canComeBack(const raft::Bookmark& bookmark) const {
     const auto isTranslated = [&bookmark](const raft::Bookmark& each) {
         return each.events == bookmark.events && isOfGallery(each.caption);
     };
-    // The letters that were typed into a lecture's step are undone together, and only the first is next to be redone.
-    const auto* firstLetter = std::get_if<raft::edit::Mark>(timeline.undoStack().redoable());
-    if (document_->isExample() && firstLetter && firstLetter->after && firstLetter->after->events == bookmark.events)
-        return true;
-    // They are redone together, too, and only the last is next to be undone.
-    const auto* lastLetter = std::get_if<raft::edit::Mark>(timeline.undoStack().undoable());
-    if (replacedByRedo_ && isIt(*replacedByRedo_) && lastLetter && lastLetter->before &&
-        lastLetter->before->events == bookmark.events)
-        return true;
     const auto& all = timeline.tree().bookmarks();
     return std::any_of(all.begin(), all.end(), isIt) || isIn(timeline.undoStack().undoable()) ||
            isIn(timeline.undoStack().redoable()) || std::any_of(all.begin(), all.end(), isTranslated);
@@ -277,7 +262,7 @@ void Promises::checkShown() const {
     // A lesson, a lecture's own texts, a comparison and a presentation are not saved with the run.
     const bool isPlain = !window.welcome().isVisible() && !window.lessons().guide() && !window.comparison() &&
                          !window.presenting().presentation() && !window.view().captionsUntil() &&
-                         !window.workspace().lecturePlayer.slide();
+                         !window.workspace().lecturePlayer.shown();
     if (!isPlain || raft::eventsOf(window.document().recording()) > kLongRun)
         return;
     window.player().pause();

@@ -56,8 +56,6 @@ private:
     /// The run at the last check.
     raft::RunId run_ = nullptr;
     Branches before_;
-    /// The caption that redo would have replaced then.
-    std::optional<raft::Bookmark> replacedByRedo_;
     /// The work done in the run, and how much of it the user has agreed to discard.
     std::uint64_t done_ = 0;
     std::optional<std::uint64_t> answered_;

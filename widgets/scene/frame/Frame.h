@@ -74,6 +74,8 @@ struct StageRoom {
     double badges = 0;
     /// See `Details::indexes`.
     int indexes = 0;
+    /// The least of `fillersIn` over all its moments.
+    raft::Index fillers = 0;
 
     friend bool operator==(const StageRoom&, const StageRoom&) = default;
 };
@@ -95,6 +97,8 @@ struct LessonView {
     bool isOpen = false;
     /// What the step speaks of, or asks about.
     Details details{};
+    /// Whether a lecture is edited. Then the window's stage shows just what the projector will.
+    bool isForClass = false;
 
     friend bool operator==(const LessonView&, const LessonView&) = default;
 };
@@ -138,6 +142,8 @@ struct ViewOptions {
     /// Empty without a lesson.
     LessonView lesson{};
     Layout layout = Layout::ring;
+    /// The servers from the top row down, if not by their numbers. All others follow.
+    std::vector<raft::ServerId> rowOrder{};
     /// Only rows have room for them.
     StageAnswers answers{};
 
@@ -145,6 +151,9 @@ struct ViewOptions {
     bool isRecording = false;
     StageRoom room{};
 
+    [[nodiscard]] bool isRowAbove(raft::ServerId one, raft::ServerId other) const {
+        return std::find(rowOrder.begin(), rowOrder.end(), one) < std::find(rowOrder.begin(), rowOrder.end(), other);
+    }
     /// An introduction has not explained logs yet, and stays in the ring.
     [[nodiscard]] bool hasRows() const { return layout == Layout::rows && !lesson.reveals; }
 

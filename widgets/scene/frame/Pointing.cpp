@@ -39,6 +39,25 @@ std::vector<Id> pointedAt(const std::vector<raft::Highlight>& highlights, const 
     return things;
 }
 
+std::optional<raft::Highlight> highlightOf(const Id& thing, const raft::Cluster& cluster) {
+    using Kind = raft::Highlight::Kind;
+    const raft::InFlight* flight = thing.subject == Subject::message ? cluster.findMessage(thing.number) : nullptr;
+    if (flight && !flight->message->isClients())
+        return raft::Highlight{Kind::messages, flight->message->from, flight->message->to};
+    if (thing.subject == Subject::client)
+        return raft::Highlight{Kind::client, static_cast<std::uint32_t>(thing.number)};
+    const raft::Host* host = cluster.findHost(thing.server);
+    if (host && thing == serverId(thing.server))
+        return raft::Highlight{Kind::server, thing.server};
+    if (host && thing == tailId(thing.server))
+        return raft::Highlight{Kind::log, thing.server};
+    if (host && thing.subject == Subject::link)
+        return raft::Highlight{Kind::link, thing.server, thing.peer};
+    if (host && thing.subject == Subject::entry && host->server.state().persistent.log.has(thing.number))
+        return raft::Highlight{Kind::entry, thing.server, 0, thing.number};
+    return std::nullopt;
+}
+
 static std::string subjectOf(const raft::Question& question) {
     std::string subject = question.text + " " + question.value;
     for (const raft::Choice& choice : question.choices)
@@ -84,7 +103,7 @@ LessonView screenView(const raft::Screens& screens, const raft::Screen& screen, 
 
 LessonView lessonView(const raft::GuidedRun& lesson, const raft::Cluster& cluster) {
     const raft::Guide& guide = lesson.guide();
-    const raft::Stop& stop = guide.stop();
+    const raft::LessonStop& stop = guide.stop();
     const bool isAsking = guide.question() != nullptr && lesson.isThere() && !lesson.isComing();
     LessonView view =
         stepView(guide.lesson().parts[stop.part], stop.lesson->parts[stop.part], stop.step, isAsking, cluster);

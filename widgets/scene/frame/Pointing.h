@@ -11,6 +11,9 @@ namespace scene {
 /// The ids of what the highlights refer to at this moment. Skips panels, which are not part of the picture.
 std::vector<Id> pointedAt(const std::vector<raft::Highlight>& highlights, const raft::Cluster& cluster);
 
+/// The opposite, for one thing; nothing if no step can point at it.
+std::optional<raft::Highlight> highlightOf(const Id& thing, const raft::Cluster& cluster);
+
 /// The details that a step speaks of, or asks about.
 Details detailsOf(const raft::LessonStep& step);
 

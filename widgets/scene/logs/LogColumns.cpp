@@ -84,9 +84,10 @@ public:
     }
 
     void fit(raft::Index leastFolded, raft::Index back, raft::Index focus) {
-        const double steady = room(false) / static_cast<double>(std::max<raft::Index>(1, kept_.entries));
+        const raft::Index keptColumns = kept_.entries - std::min(kept_.entries, leastFolded);
+        const double steady = room(leastFolded > 0) / static_cast<double>(std::max<raft::Index>(1, keptColumns));
         if (kept_.servers > 0 && geometry_.columns <= kept_.entries && steady >= least_) {
-            set(0, std::min(wide(), steady));
+            set(leastFolded, std::min(wide(), steady));
             return;
         }
         if (fits(leastFolded))
@@ -186,8 +187,20 @@ LogWidths logWidths(LogGeometry geometry, const ShownLogs& logs, const Frame& fr
     return ColumnFitter(geometry, logs, frame.options.room, measure).widths();
 }
 
+/// A class does not need to see the entries that only fill the logs up to the first index of a board.
+static raft::Index foldedForClass(const Frame& frame) {
+    const StageRoom& kept = frame.options.room;
+    raft::Index fillers = frame.options.presentation ? fillersIn(frame.cluster) : 0;
+    fillers = kept.servers > 0 ? std::min(fillers, kept.fillers) : fillers;
+    for (const raft::LostEntry& lost : frame.lost)
+        fillers = std::min(fillers, lost.index - 1);
+    for (const Id& id : frame.options.lesson.pointedAt)
+        fillers = id.subject == Subject::entry ? std::min(fillers, id.number - 1) : fillers;
+    return fillers;
+}
+
 void fitColumns(LogGeometry& geometry, const ShownLogs& logs, const Frame& frame, const TextMeasure& measure) {
-    const raft::Index leastFolded = logs.isBoard() ? logs.firstToType - 1 : 0;
+    const raft::Index leastFolded = logs.isBoard() ? logs.firstToType - 1 : foldedForClass(frame);
     countColumns(geometry, logs, frame);
     geometry.common = logs.isBoard() ? leastFolded : logs.common();
     for (const raft::LostEntry& lost : frame.lost)

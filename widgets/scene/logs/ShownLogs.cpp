@@ -38,10 +38,32 @@ raft::Index ShownLogs::common() const {
     return low;
 }
 
+raft::Index fillersIn(const raft::Cluster& cluster) {
+    constexpr raft::Index kFewest = 5;
+    raft::Index count = 0;
+    const auto hasAnother = [&count](const raft::Host& host) {
+        const raft::Log& log = host.server.state().persistent.log;
+        const raft::Entry* entry = log.has(count + 1) ? &log.at(count + 1) : nullptr;
+        return entry && entry->term == 1 && !entry->configuration() &&
+               !(entry->command() && entry->command()->isNamed());
+    };
+    const auto& hosts = cluster.hosts();
+    while (!hosts.empty() && std::all_of(hosts.begin(), hosts.end(), hasAnother))
+        ++count;
+    const auto goesOn = [count](const raft::Host& host) {
+        return host.server.state().persistent.log.lastIndex() > count;
+    };
+    return count >= kFewest && std::any_of(hosts.begin(), hosts.end(), goesOn) ? count : 0;
+}
+
 ShownLogs logsOf(const Frame& frame) {
     ShownLogs logs;
     for (const raft::Host& host : frame.cluster.hosts())
         logs.servers.push_back(&host.server.state());
+    if (!frame.options.rowOrder.empty())
+        std::stable_sort(logs.servers.begin(), logs.servers.end(), [&frame](const auto* one, const auto* other) {
+            return frame.options.isRowAbove(one->id, other->id);
+        });
     logs.committed = &frame.cluster.committed();
     if (const raft::ServerId leader = shownLeader(frame); leader != 0)
         logs.leader = &frame.cluster.server(leader);

@@ -7,7 +7,7 @@
 namespace scene {
 
 struct ShownLogs {
-    /// By number.
+    /// From the top row down.
     std::vector<const raft::ServerState*> servers;
     const raft::Log* committed = nullptr;
     /// Whose nextIndex and matchIndex are shown; can be null.
@@ -21,6 +21,10 @@ struct ShownLogs {
     /// The last index up to which all logs are the same.
     [[nodiscard]] raft::Index common() const;
 };
+
+/// A board that begins at a later index fills each log up to there with nameless entries of term 1. Gives the number of
+/// such entries with which all logs begin; 0 if they are too few to be in the way, or if nothing follows them.
+raft::Index fillersIn(const raft::Cluster& cluster);
 
 /// The frame must outlive the result.
 ShownLogs logsOf(const Frame& frame);

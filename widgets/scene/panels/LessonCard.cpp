@@ -146,7 +146,7 @@ private:
     /// While the run plays up to a new step, holds back the step's text, which describes what the stage does not show
     /// yet.
     void addTransition() {
-        const raft::Stop& last = guide_.stops()[guide_.at() - 1];
+        const raft::LessonStop& last = guide_.stops()[guide_.at() - 1];
         if (last.part != guide_.stop().part || last.lesson != guide_.stop().lesson)
             add(Role::text, QT_TRANSLATE_NOOP("text", "Another run starts."));
         add(Role::quiet, QT_TRANSLATE_NOOP("text", "Watch what happens…"));
@@ -171,7 +171,7 @@ private:
     }
 
     void addStep() {
-        const raft::Stop& stop = guide_.stop();
+        const raft::LessonStop& stop = guide_.stop();
         addSaid(Role::quiet, stop.note);
         if (stop.isAgain)
             add(Role::quiet, {QT_TRANSLATE_NOOP("text", "First, once more: what you missed in lesson %1"),

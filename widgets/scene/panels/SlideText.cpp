@@ -110,7 +110,10 @@ SlideText questionText(const raft::Question& question, std::size_t picked) {
 
 SlideText answerText(const raft::Question& question, const raft::PlayedQuestion& played) {
     const raft::Choice right = question.choices.empty() ? raft::Choice() : question.choices[played.right];
-    const std::string answer = right.label.empty() ? raft::answerText(question, played) : right.label;
+    // A class may have voted by number.
+    const bool isNumbered = question.kind == raft::QuestionKind::answers && played.alsoRight.empty();
+    const std::string answer =
+        (isNumbered ? std::to_string(played.right + 1) + ". " : "") + raft::answerLabel(question, played);
     return {{question.text, SlideStyle::quiet}, {raft::literalText(answer), SlideStyle::strong, true}, {right.text}};
 }
 

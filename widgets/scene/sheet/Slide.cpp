@@ -6,6 +6,7 @@
 #include "widgets/scene/frame/Pointing.h"
 #include "widgets/scene/frame/TextSizes.h"
 #include "widgets/scene/logs/EntryCell.h"
+#include "widgets/scene/logs/ShownLogs.h"
 #include "widgets/scene/stage/Badges.h"
 
 namespace scene {
@@ -32,7 +33,9 @@ constexpr double kTextColumn = 0.3;
 constexpr std::size_t kMostBesideText = 7;
 
 double rowsWidth(const StageRoom& room) {
-    return kRowWithoutLog + static_cast<double>(room.entries) * std::max(kRowEntry, (room.command + 1) * kSlideText) +
+    return kRowWithoutLog +
+           static_cast<double>(room.entries - std::max<raft::Index>(room.fillers, 1) + 1) *
+               std::max(kRowEntry, (room.command + 1) * kSlideText) +
            (room.indexes > 0 ? kRowValues : 0) + room.badges * kSlideText;
 }
 
@@ -46,6 +49,8 @@ void SlideSurvey::addMoment(const raft::Cluster& cluster) {
     frame.options.presentation = true;
     frame.options.lesson.showsValues = showsValues_;
     const StageFacts facts = factsOf(frame);
+    const raft::Index fillers = fillersIn(cluster);
+    room.fillers = room.servers == 0 ? fillers : std::min(room.fillers, fillers);
     room.servers = std::max(room.servers, facts.servers.size());
     room.clients = std::max(room.clients, facts.clients.size());
     const Font font{kSmallestText, Weight::regular};

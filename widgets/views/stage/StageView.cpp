@@ -92,6 +92,7 @@ scene::Frame StageView::frame() const {
     frame.selected = view_.selected();
     frame.hovered = tip_->thing();
     frame.options = view_.options();
+    frame.options.presentation = frame.options.presentation || frame.options.lesson.isForClass;
     // A lesson and a lecture decide themselves what the stage shows.
     frame.options.showsData =
         !frame.options.presentation && !frame.options.lesson.isOpen && !frame.options.lesson.reveals;
