@@ -152,6 +152,14 @@ void ExportSource::removeUntickedCaptions() {
     }
 }
 
+void ExportSource::setSteps(ExportedSteps steps) {
+    steps_ = std::move(steps);
+    std::string texts;
+    for (const ExportedStep& step : steps_)
+        texts += step.isShown() ? step.text + "\n" : "";
+    maker_.setStory(std::move(texts));
+}
+
 const ExportedStep* ExportSource::stepAt(const raft::Moment& moment) const {
     const auto found = std::ranges::find(steps_, moment, &ExportedStep::moment);
     return found == steps_.end() ? nullptr : &*found;
@@ -445,11 +453,11 @@ scene::Sheet ExportSource::frame(const scene::VideoScript& video, std::size_t nu
     if (shown.isSilent)
         own.options.lesson.pointedAt.clear();
     // A slide has its title above the stage already, so the next text can come early if it is about this moment.
-    if (look.slide && words.text == scene::SheetText{words.title}) {
+    if (look.slide && words.text && words.text->main == words.title) {
         const auto next = std::find_if(video.frames.begin() + static_cast<std::ptrdiff_t>(number), video.frames.end(),
                                        [&shown](const scene::VideoFrame& each) { return each.text != shown.text; });
         const bool isSameMoment = next != video.frames.end() && next->text > 0 && next->events == shown.events;
-        words.text = isSameMoment ? video.texts[next->text - 1] : scene::SheetText();
+        words.text = isSameMoment ? video.texts[next->text - 1] : scene::SheetText{words.text->below};
     }
     return maker_.sheet(own, words, state);
 }

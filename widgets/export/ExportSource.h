@@ -37,7 +37,8 @@ struct ExportedStep {
     /// Where there is no time for all steps, the one with the lowest number goes first; 0 for those that always stay.
     std::size_t rank = 0;
     /// As in `scene::ScriptStep`.
-    bool tellsSending = false;
+    std::string sending{};
+    std::string brief{};
 
     [[nodiscard]] bool isShown() const { return tick.value_or(isProposed); }
 };
@@ -75,7 +76,7 @@ public:
     [[nodiscard]] bool mixesStory() const { return settings_.followsTicks && scenario_.story.besideCaptions; }
     [[nodiscard]] std::optional<bool> tickAt(const raft::Moment& moment) const;
     /// From now on, pictures of these moments have the steps' texts, and show what they are about.
-    void setSteps(ExportedSteps steps) { steps_ = std::move(steps); }
+    void setSteps(ExportedSteps steps);
     /// The moment after this many events of the branch that is shown.
     [[nodiscard]] raft::Moment moment(raft::EventIndex events) const { return {branch_, events, 0}; }
     /// Goes to a moment, or to the later time that was asked for.

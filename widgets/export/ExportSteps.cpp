@@ -32,15 +32,21 @@ std::pair<raft::EventIndex, raft::EventIndex> exportedPartOf(ExportSource& sourc
 
 /// The event of the outcome that shows most of what is going on: two leaders, a split vote, logs that differ.
 raft::EventIndex turningPointOf(const Story& story, const raft::Timeline& timeline, raft::BranchId branch) {
+    using Kind = raft::StoryKind;
     std::vector<raft::EventIndex> moments;
+    std::vector<raft::EventIndex> routine;
     // What comes before the first action only sets the scene.
     auto first = std::ranges::find(story, raft::StoryKind::action, &raft::StoryStep::kind);
     if (std::none_of(first, story.end(), std::mem_fn(&raft::StoryStep::isOutcome)))
         first = story.begin();
     for (auto step = first; step != story.end(); ++step) {
+        const bool isRoutine =
+            step->kind == Kind::committed || step->kind == Kind::caughtUp || step->kind == Kind::detail;
         if (step->isOutcome())
-            moments.push_back(step->event + 1);
+            (isRoutine ? routine : moments).push_back(step->event + 1);
     }
+    if (moments.empty())
+        moments = routine;
     const auto isViolation = [](const raft::StoryStep& step) { return step.kind == raft::StoryKind::violation; };
     if (const auto broken = std::ranges::find_if(story, isViolation); broken != story.end())
         return broken->event;
@@ -57,6 +63,10 @@ bool endsTwice(const Story& story, const std::set<raft::EventIndex>& kept) {
 /// A figure has the captions, and as many steps as there is room for beside them.
 void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, const ExportedSteps& captions) {
     if (endsTwice(story, kept))
+        story.pop_back();
+    // That the others catch up with a new leader goes without saying.
+    if (story.size() > kMostPanels && story.back().kind == raft::StoryKind::caughtUp &&
+        story[story.size() - 2].kind == raft::StoryKind::leader && !kept.contains(story.back().event))
         story.pop_back();
     std::size_t room = kMostPanels;
     for (const ExportedStep& caption : captions) {
@@ -92,9 +102,11 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
             listed = steps.insert(listed, {moment, pictureWords().say(step.text)});
             listed->isProposed = proposes && ranks.contains(step.event);
             listed->rank = listed->isProposed ? ranks[step.event] : 0;
+            listed->brief = pictureWords().say(raft::briefTextOf(step));
         }
         listed->isOfStory = proposes || !listed->isCaption;
-        listed->tellsSending = raft::tellsSendingAndCommit(step);
+        if (listed->isOfStory && raft::tellsSendingAndCommit(step))
+            listed->sending = listed->isCaption ? listed->text : pictureWords().say(raft::firstSentenceOf(step.text));
         listed->isTurn = proposes && step.event == turn;
     }
     std::ranges::stable_sort(steps, {}, [](const ExportedStep& each) { return each.moment.events; });

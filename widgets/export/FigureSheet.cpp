@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/FigureSheet.h"
 
+#include "raftcore/simulation/Parting.h"
 #include "widgets/export/ExportSteps.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/scene/panels/Legend.h"
@@ -76,6 +77,20 @@ static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings
     }
 }
 
+/// The servers side by side of the first partition, so that no side is drawn in two pieces. Empty if there is none.
+static std::vector<raft::ServerId> rowOrderOf(ExportSource& source, const ExportedSteps& steps) {
+    std::vector<raft::ServerId> order;
+    for (auto step = steps.begin(); step != steps.end() && order.empty(); ++step) {
+        source.go(step->moment);
+        const raft::Cluster& cluster = source.timeline().present();
+        raft::Sides sides = raft::sidesOf(cluster.network(), cluster.servers());
+        std::ranges::sort(sides);
+        for (std::size_t side = 0; sides.size() > 1 && side < sides.size(); ++side)
+            order.insert(order.end(), sides[side].begin(), sides[side].end());
+    }
+    return order;
+}
+
 raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
                                       const ExportProgress& progress) {
     constexpr std::size_t kLetters = 26;
@@ -100,6 +115,8 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     // A small ring has no room for logs beside its messages.
     if (!settings.layout && !settings.parts && longest > 0 && !look.options.hasRoles())
         look.options.layout = scene::Layout::rows;
+    if (look.options.hasRows())
+        look.options.rowOrder = rowOrderOf(source, *moments);
     const std::size_t columns = divideIntoPanels(look, settings, moments->size(), servers, longest);
     // Without a gap, the shade of a partition would run on into the next panel.
     look.size.width -= kPanelGap * static_cast<double>(columns - 1) / static_cast<double>(columns);

@@ -80,7 +80,7 @@ scene::ScriptPlan proposedPlan(ExportSource& source, const ExportSettings& setti
     plan.adds = hasOnlyCaptions ? scene::ScriptAdds::whatCaptionsOmit : scene::ScriptAdds::opening;
     for (const ExportedStep& step : steps) {
         if (!hasOnlyCaptions && isHere(step) && step.isProposed && !step.text.empty())
-            plan.steps.push_back({step.moment.events, {step.text}, step.rank, step.tellsSending});
+            plan.steps.push_back({step.moment.events, {step.text}, step.rank, step.sending, step.brief});
     }
     plan.from = source.from();
     plan.to = source.to();
@@ -132,7 +132,7 @@ raft::Expected<scene::VideoScript> tickedScript(ExportSource& source, const Expo
     plan.steps.clear();
     for (const ExportedStep& step : *steps) {
         if (step.moment == source.moment(step.moment.events) && step.isShown() && !step.text.empty())
-            plan.steps.push_back({step.moment.events, {step.text}, 0, step.tellsSending && step.isOfStory});
+            plan.steps.push_back({step.moment.events, {step.text}, 0, step.sending});
     }
     if (plan.steps.empty())
         return noStepIsTicked();
@@ -233,7 +233,7 @@ static raft::Expected<ExportedSteps> stepsAsTold(ExportSource& source, const Exp
     scene::ScriptPlan plan = proposedPlan(source, settings, *steps);
     plan.rate = 1;
     for (scene::ScriptStep& step : plan.steps)
-        step.rank = hasAllTime ? 0 : step.rank;
+        step = hasAllTime ? scene::ScriptStep{step.events, step.text} : step;
     const auto goesOn = [&] { return progress(0); };
     proposeTold(source, scene::scriptOf(source.timeline(), plan, pictureWords(), goesOn).steps, *steps);
     if (!goesOn())

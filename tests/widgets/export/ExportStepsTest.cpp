@@ -63,6 +63,11 @@ protected:
         EXPECT_NE(found, all.end()) << words;
         return found == all.end() ? all.front() : *found;
     }
+    std::vector<scene::FigureArrow> arrowsOfStep(const char* words) {
+        static_cast<void>(
+            source_->picture(stepWith(words).moment, source_->look({960, 540}, {scene::Part::stage}), true));
+        return source_->maker().frame().arrows.value();
+    }
     static bool has(const Texts& all, const std::string& words) {
         return std::ranges::any_of(all, [&](const std::string& each) { return each.find(words) != std::string::npos; });
     }
@@ -104,6 +109,121 @@ TEST_F(StepsOfExports, AShorterVideoKeepsTheCausesOfWhatItTells) {
     }
 }
 
+TEST_F(StepsOfExports, AVideoShowsTheClusterBeforeItsFirstAction) {
+    open(staleLeader());
+    const scene::VideoScript video = gif();
+    const raft::Cluster first = source_->timeline().history().stateAfter(video.frames.front().events);
+    EXPECT_EQ(first.leader(), 2U);
+    EXPECT_FALSE(first.network().hasCuts());
+}
+
+TEST_F(StepsOfExports, AVideoLeavesOutDetailsBeforeItLeavesOutALoss) {
+    open(staleLeader());
+    EXPECT_TRUE(has(texts(), "does not hold x=2"));
+    EXPECT_FALSE(has(textsOfGif(), "does not hold x=2"));
+    EXPECT_TRUE(has(textsOfGif(), "x=2 is lost"));
+}
+
+TEST_F(StepsOfExports, AnElectionAndACommandMoveUnderTheirOwnTexts) {
+    open(staleLeader());
+    const scene::VideoScript video = gif();
+    std::set<std::string> duringElection;
+    std::set<std::string> duringCommand;
+    for (const scene::VideoFrame& frame : video.frames) {
+        const raft::Cluster then = source_->timeline().history().stateAfter(frame.events);
+        const raft::ServerId leader = then.leader();
+        const std::string text = frame.isSilent ? "" : video.texts[frame.text - 1].main;
+        if (leader == 2 && then.server(4).persistent.currentTerm > 1)
+            duringElection.insert(text);
+        if (leader > 2 && then.server(leader).persistent.log.lastIndex() > then.server(leader).commitIndex)
+            duringCommand.insert(text.substr(0, text.find(" to ")));
+    }
+    EXPECT_EQ(duringElection, std::set<std::string>{"An election begins."});
+    EXPECT_EQ(duringCommand, std::set<std::string>{"A client sends x=3"});
+    EXPECT_FALSE(has(textsOfGif(), "An election begins")) << "it is no step of the list";
+}
+
+TEST_F(StepsOfExports, ALeaderStepsDownUnderAText) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3}, "actions": [
+            {"do": "timeout", "server": 3}, {"at": 100, "do": "submit", "server": 3, "command": "set x 1"},
+            {"at": 200, "do": "partition", "groups": [[1], [2, 3]]}, {"at": 900, "do": "healAll"}], "ends": {"main": 170}})")
+             .value());
+    ASSERT_TRUE(has(texts(), "steps down"));
+    EXPECT_TRUE(std::ranges::none_of(gif().frames, &scene::VideoFrame::isSilent));
+}
+
+TEST_F(StepsOfExports, AStaleReadIsToldInPlainWordsAndTheStepDownAtItsMoment) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3}, "actions": [
+            {"do": "timeout", "server": 3}, {"at": 100, "do": "submit", "server": 3, "command": "set x 1"},
+            {"at": 200, "do": "pause", "server": 3}, {"at": 800, "do": "submit", "server": "leader", "command": "set x 2"},
+            {"at": 900, "do": "resume", "server": 3}, {"do": "read", "server": 3, "key": "x", "mode": "local"}],
+            "ends": {"main": 170}})")
+             .value());
+    EXPECT_TRUE(stepWith("out of date").text.ends_with("Linearizability is broken.")) << stepWith("out of date").text;
+    const std::vector<scene::FigureArrow> arrows = arrowsOfStep("steps down");
+    ASSERT_FALSE(arrows.empty());
+    EXPECT_EQ(arrows.front().message.message->to, 3U);
+}
+
+TEST_F(StepsOfExports, EntriesKeepTheCommandsThatTheStepsName) {
+    std::string actions = R"({"do": "timeout", "server": 1})";
+    for (int i = 1; i <= 4; ++i)
+        actions += R"(, {"do": "submit", "server": 1, "at": )" + std::to_string(100 * i) + R"(, "command": "set x )" +
+                   std::to_string(i) + "\"}";
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 5}, "actions": [)" +
+                            actions + R"(, {"at": 700, "do": "stop", "server": 2}]})")
+             .value());
+    const scene::VideoScript video = gif();
+    const scene::SheetLook look = source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
+    const scene::Sheet last = source_->frame(video, video.frames.size() - 1, look);
+    std::set<raft::ServerId> labelled;
+    for (const scene::Layer& layer : last.find(scene::Part::stage)->picture.layers) {
+        for (const scene::Primitive& each : layer.primitives) {
+            const auto* text = std::get_if<scene::Text>(&each.shape);
+            if (text && text->text == "x=4" && each.id.server != 0)
+                labelled.insert(each.id.server);
+        }
+    }
+    EXPECT_EQ(labelled.size(), 5U);
+}
+
+TEST_F(StepsOfExports, AFigureKeepsTheVoteThatAStaleLogDoesNotGet) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3}, "actions": [
+            {"do": "timeout", "server": 3}, {"at": 100, "do": "stop", "server": 1},
+            {"at": 110, "do": "submit", "server": 3, "command": "set x 1"}, {"at": 200, "do": "stop", "server": 3},
+            {"at": 210, "do": "restart", "server": 1}, {"at": 220, "do": "timeout", "server": 1}], "ends": {"main": 80}})")
+             .value());
+    for (const char* words : {"S3 crashes", "gets no vote", "S2 wins"})
+        EXPECT_TRUE(has(texts(StepsFor::figure), words)) << raft::listOf(texts(StepsFor::figure), "\n");
+}
+
+TEST_F(StepsOfExports, AFigureHasEachSideOfAPartitionInOnePiece) {
+    settings_.paper = QSizeF(kPage, 0);
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 5}, "actions": [
+            {"do": "timeout", "server": 3}, {"at": 100, "do": "partition", "groups": [[3, 4], [1, 2, 5]]},
+            {"at": 110, "do": "submit", "server": 3, "command": "set x 1"}]})")
+             .value());
+    const PictureLayout layout = layoutOf(*source_, settings_, *formatOf("a.svg"), {source_->moment(1)}, false);
+    ASSERT_TRUE(panelsOf(*source_, settings_, layout, always));
+    std::vector<raft::ServerId> rows;
+    for (const scene::ServerFact& each : scene::factsOf(source_->maker().frame()).servers)
+        rows.push_back(each.id);
+    EXPECT_EQ(rows, (std::vector<raft::ServerId>{1, 2, 5, 3, 4}));
+}
+
+TEST_F(StepsOfExports, ARefusedChangeGivesWayToThoseThatHappen) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5",
+        "cluster": {"servers": 4, "options": {"jointConsensus": true}}, "actions": [{"do": "timeout", "server": 3},
+            {"at": 200, "do": "changeConfiguration", "voters": [1, 2, 3, 4, 5], "learners": [], "method": "joint"},
+            {"at": 205, "do": "removeServer", "server": 3},
+            {"at": 900, "do": "removeServer", "server": 3}], "ends": {"main": 400}})")
+             .value());
+    EXPECT_TRUE(std::ranges::any_of(listedSteps(*source_, always).value(), [](const ExportedStep& each) {
+        return each.text.find("refuses the change") != std::string::npos;
+    }));
+    EXPECT_FALSE(has(texts(StepsFor::figure), "refuses the change"));
+}
+
 TEST_F(StepsOfExports, ARunThatWasPausedTooSoonGoesOnToItsOutcome) {
     raft::Scenario paused = staleLeader();
     paused.ends.clear();
@@ -123,7 +243,8 @@ TEST_F(StepsOfExports, AFigureOfTwoChangesOfMembersShowsBoth) {
             {"at": 200, "do": "changeConfiguration", "voters": [1, 2, 3, 4, 5], "learners": [], "method": "joint"},
             {"at": 900, "do": "removeServer", "server": 3}], "ends": {"main": 400}})")
              .value());
-    for (const char* words : {"S5 joins", "S3 is to leave", "steps down", "wins term 2"})
+    for (const char* words : {"S5 joins", "S3 begins a joint", "S1, S2, S3, S4 and S5 are the voters", "S3 is to leave",
+                              "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << words;
     EXPECT_EQ(source_->title(), "Changing the members of a Raft cluster");
 }
@@ -187,10 +308,8 @@ TEST_F(StepsOfExports, APageOpensOnTheTwoLeaders) {
 TEST_F(StepsOfExports, AStillHasArrowsForTheMessagesOfItsStepAlone) {
     open(staleLeader());
     const auto arrowsAt = [this](const char* words) {
-        static_cast<void>(
-            source_->picture(stepWith(words).moment, source_->look({960, 540}, {scene::Part::stage}), true));
         std::multiset<std::string> arrows;
-        for (const scene::FigureArrow& each : source_->maker().frame().arrows.value())
+        for (const scene::FigureArrow& each : arrowsOfStep(words))
             arrows.insert(raft::messageKindName(each.message.message->kind()) +
                           std::string(each.isLost ? " lost" : ""));
         return raft::listOf(arrows);
@@ -200,6 +319,32 @@ TEST_F(StepsOfExports, AStillHasArrowsForTheMessagesOfItsStepAlone) {
     EXPECT_EQ(arrowsAt("sends x=2"), "AppendEntries, AppendEntries lost, AppendEntries lost, AppendEntries lost");
 }
 
+TEST_F(StepsOfExports, ASnapshotHasItsArrowAndIsNoChangeOfMembers) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5",
+        "cluster": {"servers": 3, "options": {"snapshots": {"everyEntries": 100, "chunkBytes": 1000}}}, "actions": [
+            {"do": "timeout", "server": 1}, {"at": 100, "do": "stop", "server": 2},
+            {"do": "submit", "server": 1, "command": "set x 1"}, {"at": 200, "do": "snapshot", "server": 1},
+            {"at": 310, "do": "restart", "server": 2}], "ends": {"main": 80}})")
+             .value());
+    EXPECT_EQ(source_->title(), "Snapshots in Raft");
+    const std::vector<scene::FigureArrow> arrows = arrowsOfStep("sends its snapshot");
+    ASSERT_EQ(arrows.size(), 1U);
+    EXPECT_EQ(arrows.front().message.message->kind(), raft::MessageKind::installSnapshot);
+}
+
+TEST_F(StepsOfExports, ASplitVoteShowsWhoHasVotedForWhom) {
+    raft::Scenario split = shippedScenario("split-vote").value();
+    std::erase_if(split.branches.front().steps,
+                  [](const raft::ScenarioStep& each) { return std::holds_alternative<raft::BookmarkStep>(each.what); });
+    open(split);
+    std::set<std::pair<raft::ServerId, raft::ServerId>> votes;
+    for (const scene::FigureArrow& each : arrowsOfStep("split")) {
+        if (!each.message.message->isDenial())
+            votes.emplace(each.message.message->from, each.message.message->to);
+    }
+    EXPECT_EQ(votes, (std::set<std::pair<raft::ServerId, raft::ServerId>>{{3, 1}, {4, 2}}));
+}
+
 TEST_F(StepsOfExports, ALateReplyAboutAnEarlierEntryIsNoPartOfACommit) {
     open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3}, "actions": [
             {"do": "timeout", "server": 1}, {"at": 100, "do": "submit", "server": 1, "command": "set x 1"},
@@ -207,9 +352,7 @@ TEST_F(StepsOfExports, ALateReplyAboutAnEarlierEntryIsNoPartOfACommit) {
             {"do": "submit", "server": 1, "command": "set x 2"}, {"at": 220, "do": "restart", "server": 2},
             {"at": 400, "do": "expect", "server": 1, "commitIndex": 2}]})")
              .value());
-    const ExportedStep commit = stepWith("x=2 is committed");
-    static_cast<void>(source_->picture(commit.moment, source_->look({960, 540}, {scene::Part::stage}), true));
-    const std::vector<scene::FigureArrow>& arrows = source_->maker().frame().arrows.value();
+    const std::vector<scene::FigureArrow> arrows = arrowsOfStep("x=2 is committed");
 
     ASSERT_EQ(arrows.size(), 1U);
     EXPECT_EQ(arrows.front().message.message->from, 2U);

@@ -240,7 +240,7 @@ bool ExportChoices::hasSteps() const {
 ExportChoices::Values ExportChoices::valuesOf(const ExportOption& option) const {
     Values values;
     if (isNamed(option, "preview"))
-        values.emplace_back(QString(), tr("The turning point"));
+        values.emplace_back(QString(), kind() == ExportKind::page ? tr("The turning point") : tr("Automatic"));
     for (std::size_t i = 0; takesMoment(option) && i < moments_.size(); ++i)
         values.emplace_back(moments_[i].name, moments_[i].label);
     for (const ExportValue& each : option.values) {

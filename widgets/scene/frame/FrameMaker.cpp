@@ -157,14 +157,17 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     const raft::BranchHistory& history = timeline_.history();
     const raft::EventIndex events = cluster.eventCount();
     std::vector<FigureArrow> arrows;
-    if (events == 0 || (history.record(events - 1).marks & raft::mark::kInteresting) == 0)
+    if (events == 0)
         return arrows;
     const raft::Event last = book_.at(events - 1).event;
-    if (!last.message) {
-        for (const raft::InFlight& flight : last.sent)
+    const bool isRoutine = (last.record.marks & raft::mark::kInteresting) == 0;
+    // A snapshot leaves with an ordinary heartbeat, or in answer to a refusal.
+    for (const raft::InFlight& flight : last.sent) {
+        if ((!last.message && !isRoutine) || flight.message->kind() == raft::MessageKind::installSnapshot)
             arrows.push_back(arrowUnderWay(flight, cluster));
-        return arrows;
     }
+    if (isRoutine || !last.message)
+        return arrows;
     arrows.push_back({*last.message, last.loss != raft::LossReason::none});
     // The reply that completes a majority stands for all that belong to it.
     const raft::Message& deciding = *last.message->message;
@@ -182,6 +185,16 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
         // A late reply about an earlier entry has no part in this commit.
         const auto* stored = std::get_if<raft::AppendEntriesReply>(&reply->message->body);
         if (!stored || (stored->success && stored->matchIndex >= cluster.server(deciding.to).commitIndex))
+            arrows.push_back({*reply});
+    }
+    // An election that fails is explained by who has voted for whom.
+    const bool isRefusedVote = !hasMajority && deciding.kind() == raft::MessageKind::requestVoteReply;
+    for (raft::EventIndex back = 2; isRefusedVote && back <= std::min(events, kFarthest); ++back) {
+        if (history.record(events - back).kind != raft::EventKind::deliver)
+            continue;
+        const std::optional<raft::InFlight>& reply = book_.at(events - back).event.message;
+        if (reply && reply->message->kind() == deciding.kind() && reply->message->term == deciding.term &&
+            !reply->message->isDenial())
             arrows.push_back({*reply});
     }
     return arrows;

@@ -60,11 +60,20 @@ std::string proposedTitle(const std::string& fileName, const raft::Timeline& tim
         return !timeline.present().hasGuests() && timeline.history().previous(events, raft::EventFilter{mark});
     };
     const raft::Cluster end = timeline.history().stateAfter(std::min(events, timeline.history().known()));
-    const auto hasChanged = [](const raft::Host& host) { return host.server.state().configurationIndex > 0; };
+    const raft::Cluster start = timeline.history().stateAfter(0);
+    const auto hasChanged = [&start](const raft::Host& host) {
+        return !start.findHost(host.id()) || start.server(host.id()).configuration != host.server.state().configuration;
+    };
+    const auto hasNewSnapshot = [&start](const raft::Host& host) {
+        return start.findHost(host.id()) &&
+               start.server(host.id()).persistent.log.baseIndex() < host.server.state().persistent.log.baseIndex();
+    };
     if (has(raft::mark::kCommit) && std::any_of(end.hosts().begin(), end.hosts().end(), hasChanged))
         return words.say(QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster"));
     if (has(raft::mark::kCut))
         return words.say(QT_TRANSLATE_NOOP("text", "Raft with a broken network"));
+    if (has(raft::mark::kCommit) && std::any_of(end.hosts().begin(), end.hosts().end(), hasNewSnapshot))
+        return words.say(QT_TRANSLATE_NOOP("text", "Snapshots in Raft"));
     if (has(raft::mark::kCommit))
         return words.say(has(raft::mark::kStop) ? QT_TRANSLATE_NOOP("text", "Raft when a server fails")
                                                 : QT_TRANSLATE_NOOP("text", "Log replication in Raft"));

@@ -363,11 +363,7 @@ Health healthOf(const raft::Host& host) {
     return host.stopped ? Health::stopped : host.paused ? Health::paused : Health::running;
 }
 
-const ServerFact* StageFacts::find(raft::ServerId id) const {
-    const auto place = std::lower_bound(servers.begin(), servers.end(), id,
-                                        [](const ServerFact& fact, raft::ServerId wanted) { return fact.id < wanted; });
-    return place != servers.end() && place->id == id ? &*place : nullptr;
-}
+const ServerFact* StageFacts::find(raft::ServerId id) const { return withServerId(servers, id); }
 
 std::size_t StageFacts::sideOf(raft::ServerId id) const {
     for (std::size_t i = 0; i < sides.size(); ++i) {
@@ -480,6 +476,10 @@ StageFacts factsOf(const Frame& frame) {
     readJoint(frame, facts);
     if (frame.options.lesson.reveals)
         showOnly(*frame.options.lesson.reveals, cluster, facts);
+    if (!frame.options.rowOrder.empty())
+        std::stable_sort(facts.servers.begin(), facts.servers.end(), [&frame](const auto& one, const auto& other) {
+            return frame.options.isRowAbove(one.id, other.id);
+        });
     return facts;
 }
 

@@ -5,6 +5,7 @@
 #include "widgets/scene/frame/Membership.h"
 #include "widgets/scene/frame/MessageFacts.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -283,6 +284,15 @@ struct StageFacts {
 };
 
 StageFacts factsOf(const Frame& frame);
+
+/// The item of a server in a list; null if there is none. Servers are mostly numbered from 1, and stand in that order.
+template <class Item>
+const Item* withServerId(const std::vector<Item>& items, raft::ServerId id) {
+    if (id > 0 && id <= items.size() && items[id - 1].id == id)
+        return &items[id - 1];
+    const auto found = std::find_if(items.begin(), items.end(), [id](const Item& each) { return each.id == id; });
+    return found == items.end() ? nullptr : &*found;
+}
 
 /// The rules that are turned off, starting with those that are off for all servers.
 std::vector<DefectFact> defectsIn(const raft::Cluster& cluster);

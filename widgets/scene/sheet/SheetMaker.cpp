@@ -260,12 +260,12 @@ Picture SheetMaker::sentencePicture(const SheetLook& look, const Canvas& canvas)
     return foot(texts, {kUsualText * scale, kQuietText * scale, kSmallestText * scale, form}, canvas);
 }
 
-/// The commands that captions mention. For a still picture, the sentence about its moment counts too. In a video,
-/// labels that come and go with the sentence would only distract.
+/// The commands that captions or steps mention. For a still picture, the sentence about its moment counts too. In a
+/// video, labels that come and go with the sentence would only distract.
 MentionedCommands SheetMaker::mentionedCommands(const SheetLook& look) {
     if (look.options.lesson.showsValues)
         return MentionedCommands::all();
-    std::string texts;
+    std::string texts = story_;
     for (const raft::Bookmark* bookmark : timeline_.tree().captions())
         texts += bookmark->caption + "\n";
     if (!state_.isPlaying && !said_.text && !look.slide && look.parts.count(Part::sentence) != 0)

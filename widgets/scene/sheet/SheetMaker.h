@@ -90,6 +90,8 @@ public:
     /// From now on, parts keep their size from one sheet to the next, with enough room for the logs between these event
     /// counts of the current branch.
     void keepRoom(raft::EventIndex from, raft::EventIndex to);
+    /// The texts of the steps that these sheets show. Entries keep room for the commands that are named there.
+    void setStory(std::string texts) { story_ = std::move(texts); }
     /// Call it when bookmarks change.
     void changeBookmarks() { captions_.clear(); }
 
@@ -147,6 +149,7 @@ private:
     // What the present sheet is made of.
     std::optional<Frame> frame_;
     std::optional<StageFacts> facts_;
+    std::string story_;
     MentionedCommands commands_;
     StageSurroundings surroundings_;
     SheetWords said_;

@@ -32,6 +32,10 @@ constexpr double kTimersRunDown = 2.5;
 constexpr double kSlowMessages = 1.0 / 130;
 constexpr double kFastMessages = 1.0 / 20;
 constexpr double kFourHours = 14'400;
+/// While a long text is read, its picture stands still for this many seconds. Then its messages move at least this
+/// fast.
+constexpr double kLongStill = 1.5;
+constexpr double kCrawlingMessages = kSlowMessages / 3;
 /// The minimum and maximum time for what happens between two texts, in seconds, and how much of it goes to the
 /// beginning if the middle is skipped.
 constexpr double kShortestMove = 1.2;
@@ -69,15 +73,16 @@ struct Beat {
     SheetText text;
     /// As in `ScriptStep`.
     std::size_t rank = 0;
-    bool tellsSending = false;
+    std::string sending{};
+    std::string brief{};
+    /// Whether it only says what is under way until the next text. It is no step, and goes if that one goes.
+    bool isLeadIn = false;
     /// The seconds for which the picture stands still.
     double still = 0;
     /// The seconds for what happens until the next text.
     double moves = 0;
     /// The last event count at which the text is true.
     raft::EventIndex until = raft::kNoEvent;
-    /// The event count from which the next text stands there, because it tells what moves.
-    raft::EventIndex nextFrom = raft::kNoEvent;
 };
 
 /// A stretch between two texts in which messages travel, or nothing new happens.
@@ -112,8 +117,12 @@ public:
             return {};
         findEnds();
         giveTimes();
-        for (const Beat& beat : beats_)
-            script_.steps.push_back({beat.events, beat.text});
+        if (!fillsGaps() && !plan_.speed)
+            moveWhileReading();
+        for (const Beat& beat : beats_) {
+            if (!beat.isLeadIn)
+                script_.steps.push_back({beat.events, beat.text});
+        }
         script_.from = begin_;
         script_.to = end_;
         if (length() * plan_.rate > static_cast<double>(kLongestVideo))
@@ -141,7 +150,7 @@ private:
 
     bool addPlannedSteps() {
         for (const ScriptStep& step : plan_.steps)
-            beats_.push_back({step.events, step.text, step.rank == 0 ? 0 : step.rank + 1, step.tellsSending});
+            beats_.push_back({step.events, step.text, step.rank == 0 ? 0 : step.rank + 1, step.sending, step.brief});
         showsTimers_ = isAboutElections();
         begin_ = beats_.empty() ? plan_.from : beats_.front().events;
         if (plan_.adds == ScriptAdds::opening)
@@ -149,7 +158,41 @@ private:
         if (beats_.empty())
             beats_.push_back({begin_, {plan_.title}});
         end_ = beats_.back().events;
+        addLeadIns();
         return findNews();
+    }
+
+    /// An election or a command would otherwise be seen under the text of the step before it.
+    void addLeadIns() {
+        for (std::size_t i = beats_.size(); i-- > 1;) {
+            const raft::EventIndex after = beats_[i - 1].events;
+            const raft::EventIndex end = beats_[i].events;
+            std::optional<raft::EventIndex> begins;
+            std::string text = beats_[i].sending;
+            if (!text.empty()) {
+                begins = history_.previous(end, {raft::mark::kClient});
+            } else if ((history_.record(end - 1).marks & raft::mark::kLeader) != 0) {
+                // The first of the candidacies since the last text, unless that text has told of one.
+                auto candidacy = history_.previous(end, {raft::mark::kElection});
+                for (; candidacy && *candidacy + 1 >= after;
+                     candidacy = history_.previous(*candidacy, {raft::mark::kElection}))
+                    begins = candidacy;
+                text = words_.say(QT_TRANSLATE_NOOP("text", "An election begins."));
+            }
+            std::map<raft::EventIndex, std::string> texts;
+            if (begins)
+                texts[*begins] = text;
+            // That would end the text before, and leave the picture without any.
+            if (const auto stepDown = history_.previous(end, {raft::mark::kStepDown});
+                stepDown && texts.upper_bound(*stepDown) == texts.begin())
+                texts[*stepDown] = words_.say({QT_TRANSLATE_NOOP("text", "%1 steps down."),
+                                               {history_.stateAfter(end).nameOf(history_.record(*stepDown).server)}});
+            for (auto each = texts.rbegin(); each != texts.rend(); ++each) {
+                if (each->first >= after && each->first + 1 < end)
+                    beats_.insert(beats_.begin() + static_cast<std::ptrdiff_t>(i),
+                                  {each->first + 1, {each->second}, 0, {}, {}, true});
+            }
+        }
     }
 
     /// Begins with the leader under which the first step happens, or before an election that is the subject.
@@ -406,25 +449,39 @@ private:
         for (std::size_t i = 0; i < beats_.size(); ++i) {
             Beat& beat = beats_[i];
             const double reading = readingTimeOf(beat.text);
-            const bool endsEarly = i + 1 < beats_.size() && beat.until != raft::kNoEvent &&
-                                   history_.timeAfter(beat.until + 1) < history_.timeAfter(beats_[i + 1].events);
-            const double after = endsEarly || beat.nextFrom != raft::kNoEvent ? 0 : share * beat.moves;
-            beat.still = times * std::max(std::min(reading, kStill), reading - after);
+            const double after = endsEarly(i) ? 0 : share * beat.moves;
+            if (beat.isLeadIn)
+                beat.still = staysAfter(i) ? 0 : std::max(0.0, reading - (endsEarly(i) ? 0 : beat.moves));
+            else if (i > 0 && beats_[i - 1].isLeadIn && beat.text.main.starts_with(beats_[i - 1].text.main))
+                beat.still = times * std::max(kLongStill, reading - beats_[i - 1].still - beats_[i - 1].moves - after);
+            else
+                beat.still = times * std::max(std::min(reading, kStill), reading - after);
+        }
+    }
+    /// Whether a text stops being true before the next one comes.
+    [[nodiscard]] bool endsEarly(std::size_t beat) const {
+        return beat + 1 < beats_.size() && beats_[beat].until != raft::kNoEvent &&
+               history_.timeAfter(beats_[beat].until + 1) < history_.timeAfter(beats_[beat + 1].events);
+    }
+    /// A picture that stands still for the whole of a long text looks broken, so its messages take that time instead.
+    void moveWhileReading() {
+        for (std::size_t i = 0; i + 1 < beats_.size(); ++i) {
+            Beat& beat = beats_[i];
+            const double spare = std::min(beat.still - kLongStill, movesAfter(i, kCrawlingMessages) - beat.moves);
+            if (spare > 0 && !endsEarly(i)) {
+                beat.still -= spare;
+                beat.moves += spare;
+            }
         }
     }
     [[nodiscard]] double usualSpeed() const { return fillsGaps() ? kOpeningSpeed : kSlowMessages; }
     /// Slow messages leave time to read on.
     [[nodiscard]] double usualOverlap() const { return fillsGaps() ? 0 : 0.5; }
-    /// The text of a commit begins when its command is sent. Otherwise the command would travel under another text.
-    raft::EventIndex earlyTextAfter(std::size_t beat) const {
-        if (beat + 1 == beats_.size() || !beats_[beat + 1].tellsSending)
-            return raft::kNoEvent;
-        const auto sent = history_.previous(beats_[beat + 1].events, {raft::mark::kClient});
-        return sent && *sent >= beats_[beat].events ? *sent + 1 : raft::kNoEvent;
+    /// Whether this is a lead-in with the whole text of its step.
+    [[nodiscard]] bool staysAfter(std::size_t beat) const {
+        return beats_[beat].isLeadIn && beats_[beat].text == beats_[beat + 1].text;
     }
     void prepare() {
-        for (std::size_t i = 0; i < beats_.size(); ++i)
-            beats_[i].nextFrom = earlyTextAfter(i);
         pieces_.clear();
         for (std::size_t i = 0; i < beats_.size(); ++i)
             pieces_.push_back(i + 1 < beats_.size() ? piecesOf(beats_[i].events, beats_[i + 1].events)
@@ -455,10 +512,16 @@ private:
         for (const Beat& beat : beats_)
             texts += beat.rank == 0 ? readingTimeOf(beat.text) : 0;
         const double longest = std::max(plan_.longest, plan_.namesAll ? 1.5 * texts : 0);
+        if (neededLength() > longest) {
+            for (Beat& beat : beats_)
+                beat.text.main = beat.brief.empty() ? beat.text.main : beat.brief;
+        }
         // Texts that are not the author's are dropped first.
         for (auto least = lightest(); least != beats_.end() && beats_.size() > 1 && neededLength() > longest;
              least = lightest())
-            beats_.erase(least);
+            beats_.erase(
+                std::find_if_not(std::reverse_iterator(least), beats_.rend(), std::mem_fn(&Beat::isLeadIn)).base(),
+                least + 1);
         prepare();
         if (length() > longest && !fillsGaps()) {
             // Messages hurry only if reading while they move is not enough.
@@ -511,12 +574,18 @@ private:
     }
     void play() {
         // Without an author's word about it, a glimpse of a later moment would be taken for the beginning.
-        timeline_.seek(fillsGaps() || plan_.opensThere ? plan_.preview : beats_.front().events);
-        script_.texts.push_back({plan_.title, {}});
+        const raft::EventIndex first = beats_.front().events;
+        const bool followsAction = first > plan_.from && history_.actionAt(first - 1) != nullptr;
+        timeline_.seek(fillsGaps() || plan_.opensThere ? plan_.preview : first - (followsAction ? 1 : 0));
+        const bool isBeforeAction = !fillsGaps() && !plan_.opensThere && followsAction;
+        script_.texts.push_back(
+            {plan_.title,
+             isBeforeAction ? words_.say(raft::firstSentenceOf(raft::story::standingOf(timeline_.present()))) : ""});
         stay(opening_, 0);
         for (std::size_t i = 0; i < beats_.size(); ++i) {
             timeline_.seek(beats_[i].events);
-            script_.texts.push_back(beats_[i].text);
+            if (i == 0 || !staysAfter(i - 1))
+                script_.texts.push_back(beats_[i].text);
             stay(beats_[i].still);
             if (i + 1 < beats_.size())
                 move(i);
@@ -527,6 +596,8 @@ private:
     void move(std::size_t beat) {
         const raft::EventIndex end = beats_[beat + 1].events;
         const double usual = speed_;
+        while (!fillsGaps() && speed_ > kCrawlingMessages && movesAfter(beat, speed_) < beats_[beat].moves - 1e-6)
+            speed_ /= 1.05;
         while (!fillsGaps() && speed_ < kFastMessages && movesAfter(beat, speed_) > beats_[beat].moves + 1e-6)
             speed_ = std::min(kFastMessages, 1.05 * speed_);
         const double whole = movesAfter(beat, speed_);
@@ -538,9 +609,7 @@ private:
             const double at = std::max(0.0, static_cast<double>(script_.frames.size()) / plan_.rate - begin);
             goTo(timeIn(pieces_[beat], at < skipsFrom ? at : at + skips), end);
             addFrame();
-            const bool hasNextText = timeline_.moment().events >= beats_[beat].nextFrom;
-            script_.frames.back().text += hasNextText ? 1 : 0;
-            script_.frames.back().isSilent = !hasNextText && timeline_.moment().events > beats_[beat].until;
+            script_.frames.back().isSilent = timeline_.moment().events > beats_[beat].until;
         }
         speed_ = usual;
     }

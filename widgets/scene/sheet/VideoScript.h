@@ -22,8 +22,10 @@ struct ScriptStep {
     SheetText text{};
     /// Where there is no time for all texts, the one with the lowest number goes first. 0 for those that always stay.
     std::size_t rank = 0;
-    /// Whether it tells of commands from their sending to their commit, and so can stand there while they travel.
-    bool tellsSending = false;
+    /// The part of the text that tells of commands from their sending to their commit. It is shown while they travel.
+    std::string sending{};
+    /// A shorter text, for where time is short; empty if there is none.
+    std::string brief{};
 };
 
 /// What a video says besides the steps of its plan.

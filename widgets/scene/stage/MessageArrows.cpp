@@ -69,6 +69,24 @@ ArrowLine lineOfArrow(const MessageFact& message, const StageFacts& facts, const
     return lineInRing(*layout.find(message.from), *layout.find(message.to), hasOpposite, layout);
 }
 
+/// How far a lost message gets: not beyond a partition, which lies where the nearest server is on another side.
+double lengthUntilLost(const ArrowLine& line, const MessageFact& message, const StageFacts& facts,
+                       const StageLayout& layout) {
+    constexpr int kSteps = 60;
+    const double whole = lengthOfArrow(line);
+    const std::size_t side = facts.sideOf(message.from);
+    const bool isParted = layout.find(message.from) && layout.find(message.to) && side != facts.sideOf(message.to);
+    for (int step = 1; isParted && step < kSteps; ++step) {
+        const Point at = beginningOf(line, whole * step / kSteps).back();
+        const auto isNearer = [at](const Seat& one, const Seat& other) {
+            return distance(one.center, at) < distance(other.center, at);
+        };
+        if (facts.sideOf(std::min_element(layout.seats.begin(), layout.seats.end(), isNearer)->id) != side)
+            return whole * step / kSteps;
+    }
+    return kLostAfter * whole;
+}
+
 /// The glyph at this distance from the arrow's beginning.
 DrawnMessage glyphOnArrow(const DrawnArrow& arrow, double along, const StageLayout& layout) {
     const ArrowLine before = beginningOf(arrow.line, along);
@@ -88,7 +106,8 @@ std::vector<DrawnArrow> arrowsOf(const StageFacts& facts, const StageLayout& lay
         if (!facts.hasArrows || !layout.hasRoute(message.from, message.to))
             continue;
         const ArrowLine line = lineOfArrow(message, facts, layout);
-        arrows.push_back({&message, message.isLost ? beginningOf(line, kLostAfter * lengthOfArrow(line)) : line});
+        arrows.push_back(
+            {&message, message.isLost ? beginningOf(line, lengthUntilLost(line, message, facts, layout)) : line});
     }
     return arrows;
 }

@@ -160,7 +160,8 @@ private:
         if (committed >= geometry_.folded && layout_.clients.empty() && hasLoserUpTo(committed)) {
             //: Above log entries, some of which have a dashed outline
             const std::string exact = canvas_.words.say(QT_TRANSLATE_NOOP("text", "committed, unless dashed"));
-            if (fits(exact, font, right - rows_.labels.x))
+            // In a figure, nothing stands above the lanes.
+            if (fits(exact, font, right - (facts_.hasArrows ? layout_.area.x : rows_.labels.x)))
                 text = exact;
         }
         const double width = canvas_.measure.width(text, font);
@@ -176,12 +177,19 @@ private:
         headLeft_ = std::min(headLeft_, place.x - 4);
     }
 
+    /// In a figure, an arrow between two rows of one side must not seem to cross the partition.
+    [[nodiscard]] bool partsLanes() const {
+        std::size_t groups = 1;
+        for (std::size_t row = 1; row < facts_.servers.size(); ++row)
+            groups += facts_.sideOf(facts_.servers[row].id) != facts_.sideOf(facts_.servers[row - 1].id) ? 1 : 0;
+        return !facts_.hasArrows || groups <= facts_.sides.size();
+    }
+
     /// The same line as in the ring. It leaves out the discs and labels, whose crowns and votes reach into the gap.
     void drawParting(double y) {
         const Stroke stroke = partingStroke(theme_, layout_.sizes);
         ground_.show({Subject::partition, 0, 0, 0});
-        // In a figure, an arrow between two rows of one side must not seem to cross the partition.
-        if (!facts_.hasArrows)
+        if (partsLanes())
             ground_.line({layout_.area.x, y}, {rows_.lanes.right(), y}, stroke);
         ground_.line({geometry_.cells.x, y}, {layout_.area.right(), y}, stroke);
     }
@@ -190,7 +198,7 @@ private:
         const Rect row{0, y - geometry_.rowGap() / 2, canvas_.size.width, geometry_.rowStep};
         if (const std::size_t side = facts_.sideOf(fact.id); side > 0) {
             ground_.show({Subject::side, 0, 0, side});
-            const double left = facts_.hasArrows ? rows_.lanes.right() : 0;
+            const double left = partsLanes() ? 0 : rows_.lanes.right();
             ground_.box(row.intersected({left, 0, canvas_.size.width - left, canvas_.size.height}), 0, theme_.shade);
         }
         if (!frame_.options.pointsAt(tailId(fact.id)))

@@ -319,7 +319,8 @@ ServerGlyph::Tail ServerGlyph::tail(const TextMeasure& measure) const {
     bool onlyMentioned = false;
     const auto widthOf = [&](const EntryFact& entry) {
         const std::string command = commandOf(entry, onlyMentioned);
-        const double wanted = widthFor(entry, onlyMentioned ? std::string_view(command) : cellWords(entry, command));
+        const bool isBare = onlyMentioned && entry.isOld;
+        const double wanted = widthFor(entry, isBare ? std::string_view() : cellWords(entry, command));
         return wanted <= room ? std::max(width, wanted) : width;
     };
     double block = 0;

@@ -134,8 +134,11 @@ private:
     std::vector<Rect> placesOfEntries() const {
         std::vector<Rect> places;
         for (const ServerGlyph& glyph : glyphs_) {
-            for (const auto& [cell, entry] : glyph.tail(canvas_.measure).cells)
+            const ServerGlyph::Tail tail = glyph.tail(canvas_.measure);
+            for (const auto& [cell, entry] : tail.cells)
                 places.push_back(cell);
+            if (!tail.dots.empty())
+                places.push_back(tail.dots);
             for (const ReplacedTag& tag : glyph.tags(facts_.lost, canvas_.measure))
                 places.push_back(tag.place);
         }

@@ -472,11 +472,7 @@ void placeByHand(const ViewOptions& options, Size size, StageLayout& layout) {
 
 } // namespace
 
-const Seat* StageLayout::find(raft::ServerId id) const {
-    const auto place = std::lower_bound(seats.begin(), seats.end(), id,
-                                        [](const Seat& seat, raft::ServerId wanted) { return seat.id < wanted; });
-    return place != seats.end() && place->id == id ? &*place : nullptr;
-}
+const Seat* StageLayout::find(raft::ServerId id) const { return withServerId(seats, id); }
 
 Point StageLayout::pip(const Seat& seat, std::size_t place, std::size_t count) const {
     return seat.center + pipPlace(sizes, seat.outward, place, count);
