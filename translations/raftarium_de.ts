@@ -1191,6 +1191,14 @@ Szenario: %3
         <source>at this very moment</source>
         <translation>in genau diesem Moment</translation>
     </message>
+    <message>
+        <source>Who could win an election now?</source>
+        <translation>Wer könnte jetzt eine Wahl gewinnen?</translation>
+    </message>
+    <message>
+        <source>Something else, with my own answers</source>
+        <translation>Etwas anderes, mit eigenen Antworten</translation>
+    </message>
 </context>
 <context>
     <name>Speed</name>
@@ -4664,8 +4672,8 @@ Szenario: %3
         <translation>Joint Consensus</translation>
     </message>
     <message>
-        <source>The same moment, with the cure. The entry now says **old+new**: whoever holds it needs a majority of the old voters and one of the new.</source>
-        <translation>Derselbe Moment, mit der Abhilfe. Der Eintrag sagt jetzt **alt+neu**: Wer ihn hat, braucht eine Mehrheit der alten Stimmberechtigten und eine der neuen.</translation>
+        <source>The same moment, with the cure. The entry now says **old+new**: whoever holds it needs a majority of the old voters and a majority of the new.</source>
+        <translation>Derselbe Moment, mit der Abhilfe. Der Eintrag sagt jetzt **alt+neu**: Wer ihn hat, braucht eine Mehrheit der alten Stimmberechtigten und eine Mehrheit der neuen.</translation>
     </message>
     <message>
         <source>Once old+new is committed, a second entry switches to the new voters alone. That is Figure 11.</source>
@@ -4884,10 +4892,6 @@ Szenario: %3
         <translation>Fünf Server mit leeren Logs. Clients senden ihre Befehle an S1, den **Leader**. Die anderen sind **Follower**. Rechts stehen die Daten jedes Servers; Terme kommen später.</translation>
     </message>
     <message>
-        <source>While it lives, the leader keeps sending **heartbeats**. Each one has restarted a follower&apos;s timer, with a new random length.</source>
-        <translation>Solange er lebt, sendet der Leader immer wieder **Heartbeats**. Jeder hat den Timer eines Followers neu gestartet, mit neuer zufälliger Länge.</translation>
-    </message>
-    <message>
         <source>It had the least time left. It became a **candidate** and asked for votes, which are now on their way.</source>
         <translation>Er hatte am wenigsten Zeit übrig. Er wurde **Kandidat** und bat um Stimmen, die jetzt unterwegs sind.</translation>
     </message>
@@ -5024,14 +5028,6 @@ Szenario: %3
         <translation>Frage, wie viele ausfallen dürfen: zwei.</translation>
     </message>
     <message>
-        <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5. A server that comes back loses its first try, because the others have already voted in that term.</source>
-        <translation>Lass abstimmen, zu zweit diskutieren und noch einmal abstimmen. „Ja“ folgt aus allem bisher Gehörten. Zeige als Hinweis auf den letzten Term von S5. Wer zurückkommt, verliert den ersten Versuch, weil die anderen in diesem Term schon abgestimmt haben.</translation>
-    </message>
-    <message>
-        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So it won at its second try, and replaced x=2.</source>
-        <translation>(d) S1 ist erneut abgestürzt. S5 kam zurück. Sein letzter Eintrag, aus Term 3, war neuer als x=2 aus Term 2. Also gewann er im zweiten Versuch und ersetzte x=2.</translation>
-    </message>
-    <message>
         <source>(e) S1, S2 and S3 hold x=4, and S1 has committed everything up to it. Is that safe? S1 will crash and S5 will campaign twice, just as before.</source>
         <translation>(e) S1, S2 und S3 haben x=4, und S1 hat alles bis dorthin committet. Ist das sicher? S1 wird abstürzen und S5 zweimal kandidieren, wie vorhin.</translation>
     </message>
@@ -5052,10 +5048,6 @@ Szenario: %3
         <translation>(a) S1 ist Leader in Term 2 und hat x=2 an Index 2 geschrieben. Das hat nur S2 erreicht: Die Kreuze blockieren Einträge, aber keine Stimmen.</translation>
     </message>
     <message>
-        <source>(c) S5 has crashed. S1 is back. It lost one election, and now leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has the new x=4.</source>
-        <translation>(c) S5 ist abgestürzt. S1 ist zurück, verlor eine Wahl und führt nun Term 4. Er hat x=2 zu S3 kopiert. Dann wurden seine Nachrichten blockiert, also hat nur S1 das neue x=4.</translation>
-    </message>
-    <message>
         <source>Two more commands have reached S1. It sends them on in **AppendEntries** messages, which the network can delay and reorder. The large 1 in each entry is explained later.</source>
         <translation>Zwei weitere Befehle haben S1 erreicht. Er schickt sie als **AppendEntries** weiter; das Netz kann diese Nachrichten verzögern und vertauschen. Die große 1 in jedem Eintrag wird später erklärt.</translation>
     </message>
@@ -5066,6 +5058,74 @@ Szenario: %3
     <message>
         <source>S1 has crashed, and the split is over. S5 asked first, and leads term 2. The red marks show the trouble: S1 has committed x=2, and S5 leads without it. That breaks **Leader Completeness**.</source>
         <translation>S1 ist abgestürzt, das Netz ist wieder ganz. S5 fragte zuerst und führt Term 2. Die roten Marken zeigen das Problem: S1 hat x=2 committet, und S5 führt ohne diesen Eintrag. Das verletzt **Leader Completeness**.</translation>
+    </message>
+    <message>
+        <source>S5 has crashed, and S1 is back. It has asked for votes in term 3, and lost: S3 and S4 gave theirs to S5.</source>
+        <translation>S5 ist abgestürzt, und S1 ist zurück. Er hat in Term 3 um Stimmen gebeten und verloren: S3 und S4 gaben ihre an S5.</translation>
+    </message>
+    <message>
+        <source>A server votes once per term. So a server that comes back often loses its first try.</source>
+        <translation>Ein Server stimmt einmal pro Term ab. Wer zurückkommt, verliert deshalb oft den ersten Versuch.</translation>
+    </message>
+    <message>
+        <source>S1 has tried again, and leads term 4.</source>
+        <translation>S1 hat es noch einmal versucht und führt Term 4.</translation>
+    </message>
+    <message>
+        <source>In a new term, everybody has a vote again. No running server has a later log than S1.</source>
+        <translation>In einem neuen Term hat jeder wieder eine Stimme. Kein laufender Server hat ein neueres Log als S1.</translation>
+    </message>
+    <message>
+        <source>(c) S1 has copied x=2 to S3. Then its messages were blocked, so only S1 has the new x=4.</source>
+        <translation>(c) S1 hat x=2 zu S3 kopiert. Dann wurden seine Nachrichten blockiert, also hat nur S1 das neue x=4.</translation>
+    </message>
+    <message>
+        <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5.</source>
+        <translation>Lass abstimmen, zu zweit diskutieren und noch einmal abstimmen. „Ja“ folgt aus allem bisher Gehörten. Zeige als Hinweis auf den letzten Term von S5.</translation>
+    </message>
+    <message>
+        <source>S1 crashed again, and S5 came back. It lost its first try, and now leads term 5. Its last entry, of term 3, is later than x=2, of term 2.</source>
+        <translation>S1 ist erneut abgestürzt, und S5 kam zurück. Er verlor den ersten Versuch und führt nun Term 5. Sein letzter Eintrag, aus Term 3, ist neuer als x=2 aus Term 2.</translation>
+    </message>
+    <message>
+        <source>(d) S5 has repaired the other logs. **x=2 is overwritten, although a majority held it.**</source>
+        <translation>(d) S5 hat die anderen Logs repariert. **x=2 ist überschrieben, obwohl eine Mehrheit es hatte.**</translation>
+    </message>
+    <message>
+        <source>No promise is broken, because S1 never committed x=2.</source>
+        <translation>Kein Versprechen ist gebrochen, denn S1 hat x=2 nie committet.</translation>
+    </message>
+    <message>
+        <source>While it lives, the leader keeps sending **heartbeats**. Each one restarts a follower&apos;s timer, with a new random length.</source>
+        <translation>Solange er lebt, sendet der Leader immer wieder **Heartbeats**. Jeder startet den Timer eines Followers neu, mit neuer zufälliger Länge.</translation>
+    </message>
+    <message>
+        <source>A whole change of members</source>
+        <translation>Ein ganzer Wechsel der Mitglieder</translation>
+    </message>
+    <message>
+        <source>Once more, without a split. S3 appends **old+new**, and counts both majorities from now on.</source>
+        <translation>Noch einmal, ohne Teilung. S3 hängt **alt+neu** an und zählt von nun an beide Mehrheiten.</translation>
+    </message>
+    <message>
+        <source>The line below the logs counts the copies among the old voters, and among the new.</source>
+        <translation>Die Zeile unter den Logs zählt die Kopien bei den alten Stimmberechtigten und bei den neuen.</translation>
+    </message>
+    <message>
+        <source>Both majorities hold old+new, so index 2 is committed. Only now does S3 append **new**.</source>
+        <translation>Beide Mehrheiten haben alt+neu, also ist Index 2 committet. Erst jetzt hängt S3 **neu** an.</translation>
+    </message>
+    <message>
+        <source>From here on, only a server that holds old+new can be elected.</source>
+        <translation>Von hier an kann nur ein Server gewählt werden, der alt+neu hat.</translation>
+    </message>
+    <message>
+        <source>A majority of the five holds new. The change is complete, and clients could be served all along.</source>
+        <translation>Eine Mehrheit der fünf hat neu. Der Wechsel ist abgeschlossen, und Clients konnten die ganze Zeit bedient werden.</translation>
+    </message>
+    <message>
+        <source>A server that is not among the new voters could be shut down now.</source>
+        <translation>Ein Server, der nicht zu den neuen Stimmberechtigten gehört, könnte jetzt abgeschaltet werden.</translation>
     </message>
 </context>
 <context>
@@ -6783,6 +6843,21 @@ Szenario: %3
     </message>
 </context>
 <context>
+    <name>raftarium::AnswerRows</name>
+    <message>
+        <source>Answer %1</source>
+        <translation>Antwort %1</translation>
+    </message>
+    <message>
+        <source>correct</source>
+        <translation>richtig</translation>
+    </message>
+    <message>
+        <source>Answer %1 is correct</source>
+        <translation>Antwort %1 ist richtig</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::BoardPage</name>
     <message>
         <source>Could these logs occur?</source>
@@ -6895,6 +6970,10 @@ Szenario: %3
     <message>
         <source>Any later terms</source>
         <translation>Spätere Terme möglich</translation>
+    </message>
+    <message>
+        <source>Change the example</source>
+        <translation>Beispiel ändern</translation>
     </message>
 </context>
 <context>
@@ -8084,6 +8163,42 @@ Szenario: %3
         <source>Another ending</source>
         <translation>Ein anderer Ausgang</translation>
     </message>
+    <message>
+        <source>changing the run</source>
+        <translation>Lauf ändern</translation>
+    </message>
+    <message>
+        <source>changing a step</source>
+        <translation>Ändern eines Schritts</translation>
+    </message>
+    <message>
+        <source>removing a step</source>
+        <translation>Entfernen eines Schritts</translation>
+    </message>
+    <message>
+        <source>Only the steps of the first ending can be moved.</source>
+        <translation>Nur die Schritte des ersten Ausgangs lassen sich verschieben.</translation>
+    </message>
+    <message>
+        <source>moving a step</source>
+        <translation>Schritt verschieben</translation>
+    </message>
+    <message>
+        <source>The step cannot go any further: steps follow the order of the run.</source>
+        <translation>Weiter lässt sich der Schritt nicht verschieben: Schritte folgen der Reihenfolge des Laufs.</translation>
+    </message>
+    <message>
+        <source>changing a question</source>
+        <translation>Ändern einer Frage</translation>
+    </message>
+    <message>
+        <source>keeping the changed run</source>
+        <translation>geänderten Lauf behalten</translation>
+    </message>
+    <message>
+        <source>keeping a what-if</source>
+        <translation>Behalten eines „Was wäre, wenn“</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportChoices</name>
@@ -8120,6 +8235,10 @@ Szenario: %3
     <message>
         <source>The turning point</source>
         <translation>Dem Wendepunkt</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
     </message>
 </context>
 <context>
@@ -8843,10 +8962,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein eigener Lauf</translation>
     </message>
     <message>
-        <source>A lecture on Raft</source>
-        <translation>Eine Vorlesung über Raft</translation>
-    </message>
-    <message>
         <source>Added to the lecture as example %1.</source>
         <translation>Als Beispiel %1 zur Vorlesung hinzugefügt.</translation>
     </message>
@@ -8881,6 +8996,77 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The version from which your changes were made is no longer known.</source>
         <translation>Der Stand, von dem deine Änderungen ausgingen, ist nicht mehr bekannt.</translation>
     </message>
+    <message>
+        <source>confirming the notice</source>
+        <translation>Hinweis bestätigen</translation>
+    </message>
+    <message>
+        <source>changing the title</source>
+        <translation>Titel ändern</translation>
+    </message>
+    <message>
+        <source>A lecture on Raft</source>
+        <translation>Eine Vorlesung über Raft</translation>
+    </message>
+    <message>
+        <source>adding an example</source>
+        <translation>Beispiel hinzufügen</translation>
+    </message>
+    <message>
+        <source>removing an example</source>
+        <translation>Beispiel entfernen</translation>
+    </message>
+    <message>
+        <source>moving an example</source>
+        <translation>Beispiel verschieben</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LectureOutline</name>
+    <message>
+        <source>Answer: %1</source>
+        <translation>Antwort: %1</translation>
+    </message>
+    <message>
+        <source>Question: %1</source>
+        <translation>Frage: %1</translation>
+    </message>
+    <message>
+        <source>The start</source>
+        <translation>Der Anfang</translation>
+    </message>
+    <message>
+        <source>A step without a caption</source>
+        <translation>Ein Schritt ohne Text</translation>
+    </message>
+    <message>
+        <source>Examples and their steps</source>
+        <translation>Beispiele und ihre Schritte</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Zeigen</translation>
+    </message>
+    <message>
+        <source>Move earlier</source>
+        <translation>Nach vorn verschieben</translation>
+    </message>
+    <message>
+        <source>Move later</source>
+        <translation>Nach hinten verschieben</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Other ending: %1</source>
+        <translation>Anderer Ausgang: %1</translation>
+    </message>
+    <message>
+        <source>What-if: %1</source>
+        <translation>Was wäre, wenn: %1</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LecturePanel</name>
@@ -8893,10 +9079,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Titel des Beispiels</translation>
     </message>
     <message>
-        <source>Examples</source>
-        <translation>Beispiele</translation>
-    </message>
-    <message>
         <source>Save</source>
         <translation>Speichern</translation>
     </message>
@@ -8905,40 +9087,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Mehr…</translation>
     </message>
     <message>
-        <source>Show this example</source>
-        <translation>Dieses Beispiel zeigen</translation>
-    </message>
-    <message>
-        <source>Move up</source>
-        <translation>Nach oben</translation>
-    </message>
-    <message>
-        <source>Move down</source>
-        <translation>Nach unten</translation>
-    </message>
-    <message>
-        <source>Remove this example</source>
-        <translation>Dieses Beispiel entfernen</translation>
-    </message>
-    <message>
-        <source>Bring back the removed example</source>
-        <translation>Entferntes Beispiel zurückholen</translation>
-    </message>
-    <message>
         <source>not saved</source>
         <translation>nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>Add this run</source>
-        <translation>Diesen Lauf hinzufügen</translation>
-    </message>
-    <message>
-        <source>Add text slide</source>
-        <translation>Neue Textfolie</translation>
-    </message>
-    <message>
-        <source>Five new servers</source>
-        <translation>Fünf neue Server</translation>
     </message>
     <message>
         <source>Logs from the board…</source>
@@ -8949,12 +9099,35 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Szenario…</translation>
     </message>
     <message>
-        <source>Add run…</source>
-        <translation>Neuer Lauf…</translation>
-    </message>
-    <message>
         <source>Present</source>
         <translation>Präsentieren</translation>
+    </message>
+    <message>
+        <source>Add…</source>
+        <translation>Neu…</translation>
+    </message>
+    <message>
+        <source>A text slide</source>
+        <translation>Eine Textfolie</translation>
+    </message>
+    <message>
+        <source>A new cluster</source>
+        <translation>Ein neuer Cluster</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers</source>
+        <translation>
+            <numerusform>%n Server</numerusform>
+            <numerusform>%n Server</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The run on the stage</source>
+        <translation>Der gezeigte Lauf</translation>
+    </message>
+    <message>
+        <source>changing the title</source>
+        <translation>Titel ändern</translation>
     </message>
 </context>
 <context>
@@ -8966,6 +9139,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>This is the beginning of the lecture.</source>
         <translation>Das ist der Anfang der Vorlesung.</translation>
+    </message>
+    <message>
+        <source>changing the logs</source>
+        <translation>Logs ändern</translation>
+    </message>
+    <message>
+        <source>Undone: %1.</source>
+        <translation>Rückgängig gemacht: %1.</translation>
+    </message>
+    <message>
+        <source>Redone: %1.</source>
+        <translation>Wiederholt: %1.</translation>
     </message>
 </context>
 <context>
@@ -10644,6 +10829,34 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Nobody leads at that moment. Choose another moment under “Revealed”.</source>
         <translation>In diesem Moment gibt es keinen Leader. Wähle unter „Aufgelöst“ einen anderen Moment.</translation>
     </message>
+    <message>
+        <source>Answers</source>
+        <translation>Antworten</translation>
+    </message>
+    <message>
+        <source>This is the correct answer.</source>
+        <translation>Das ist die richtige Antwort.</translation>
+    </message>
+    <message>
+        <source>This is not the correct answer.</source>
+        <translation>Das ist nicht die richtige Antwort.</translation>
+    </message>
+    <message>
+        <source>Type the question and at least two answers.</source>
+        <translation>Gib die Frage und mindestens zwei Antworten ein.</translation>
+    </message>
+    <message>
+        <source>Tick each answer that is correct.</source>
+        <translation>Hake jede richtige Antwort an.</translation>
+    </message>
+    <message>
+        <source>The run decides this question, and shows that “%1” is correct.</source>
+        <translation>Diese Frage entscheidet der Lauf, und er zeigt, dass „%1“ richtig ist.</translation>
+    </message>
+    <message>
+        <source>A candidate needs the votes of a majority. It gets none from a server whose log is more up to date.</source>
+        <translation>Ein Kandidat braucht die Stimmen einer Mehrheit. Von einem Server mit aktuellerem Log bekommt er keine.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::QuestionsPanel</name>
@@ -11085,10 +11298,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
 <context>
     <name>raftarium::StepEditor</name>
     <message>
-        <source>Steps</source>
-        <translation>Schritte</translation>
-    </message>
-    <message>
         <source>Your notes; the class does not see them</source>
         <translation>Eigene Notizen; das Publikum sieht sie nicht</translation>
     </message>
@@ -11125,30 +11334,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Bild entfernen</translation>
     </message>
     <message>
-        <source>Answer: %1</source>
-        <translation>Antwort: %1</translation>
-    </message>
-    <message>
-        <source>Question: %1</source>
-        <translation>Frage: %1</translation>
-    </message>
-    <message>
-        <source>The start</source>
-        <translation>Der Anfang</translation>
-    </message>
-    <message>
-        <source>A step without a caption</source>
-        <translation>Ein Schritt ohne Text</translation>
-    </message>
-    <message>
-        <source>Other ending: %1</source>
-        <translation>Anderer Ausgang: %1</translation>
-    </message>
-    <message>
-        <source>What-if: %1</source>
-        <translation>Was wäre, wenn: %1</translation>
-    </message>
-    <message>
         <source>The points of the slide, one on each line</source>
         <translation>Die Punkte der Folie, einer pro Zeile</translation>
     </message>
@@ -11181,10 +11366,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Eine Frage an das Publikum</translation>
     </message>
     <message>
-        <source>The class is asked at the moment on the stage. The run gives the answer.</source>
-        <translation>Gefragt wird in dem Moment, den die Bühne zeigt. Der Lauf gibt die Antwort.</translation>
-    </message>
-    <message>
         <source>A picture for the slide</source>
         <translation>Ein Bild für die Folie</translation>
     </message>
@@ -11215,6 +11396,38 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Show your notes</source>
         <translation>Eigene Notizen zeigen</translation>
+    </message>
+    <message>
+        <source>Edit the logs…</source>
+        <translation>Logs bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Add this run</source>
+        <translation>Diesen Lauf hinzufügen</translation>
+    </message>
+    <message>
+        <source>Your notes for the whole example; the class does not see them</source>
+        <translation>Eigene Notizen zum ganzen Beispiel; das Publikum sieht sie nicht</translation>
+    </message>
+    <message>
+        <source>typing</source>
+        <translation>Eingabe</translation>
+    </message>
+    <message>
+        <source>The class is asked at the moment on the stage. The run gives the answer, or you give your own.</source>
+        <translation>Gefragt wird in dem Moment, den die Bühne zeigt. Die Antwort gibt der Lauf, oder du gibst eigene vor.</translation>
+    </message>
+    <message>
+        <source>changing the picture</source>
+        <translation>Bild ändern</translation>
+    </message>
+    <message>
+        <source>Remove the highlight</source>
+        <translation>Hervorhebung entfernen</translation>
+    </message>
+    <message>
+        <source>Highlight for the class</source>
+        <translation>Für das Publikum hervorheben</translation>
     </message>
 </context>
 <context>
@@ -27574,22 +27787,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>**Als Nächstes:**</translation>
     </message>
     <message>
-        <source>changing a step</source>
-        <translation>Ändern eines Schritts</translation>
-    </message>
-    <message>
-        <source>removing a step</source>
-        <translation>Entfernen eines Schritts</translation>
-    </message>
-    <message>
-        <source>changing a question</source>
-        <translation>Ändern einer Frage</translation>
-    </message>
-    <message>
-        <source>keeping a what-if</source>
-        <translation>Behalten eines „Was wäre, wenn“</translation>
-    </message>
-    <message>
         <source>this file cannot hold several slides</source>
         <translation>diese Datei kann nicht mehrere Folien enthalten</translation>
     </message>
@@ -28917,8 +29114,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 bricht hier eine Regel: „%2“.</translation>
     </message>
     <message>
-        <source>%1 reaches only %2 of %3 servers.</source>
-        <translation>%1 erreicht nur %2 von %3 Servern.</translation>
+        <source>%1 can count on only %2 of %3 servers.</source>
+        <translation>%1 kann nur auf %2 von %3 Servern zählen.</translation>
     </message>
     <message>
         <source>%1 can count on the answers of only %2 of %3 servers.</source>
@@ -29111,14 +29308,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>That was round %1.</source>
         <translation>Das war Runde %1.</translation>
-    </message>
-    <message>
-        <source>%1 wins term %2 with the vote of %3, in round %4.</source>
-        <translation>%1 gewinnt Term %2 mit der Stimme von %3, in Runde %4.</translation>
-    </message>
-    <message>
-        <source>%1 wins term %2 with the votes of %3, in round %4.</source>
-        <translation>%1 gewinnt Term %2 mit den Stimmen von %3, in Runde %4.</translation>
     </message>
     <message>
         <source>✓ Safety holds</source>
@@ -29663,6 +29852,31 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>holds entry %1</source>
         <translation>hat Eintrag %1</translation>
+    </message>
+    <message>
+        <source>with these logs, some actions are impossible, and were left out</source>
+        <translation>mit diesen Logs sind manche Aktionen unmöglich und wurden weggelassen</translation>
+    </message>
+    <message>
+        <source>The network splits, and cuts off %1.</source>
+        <translation>Das Netz zerfällt und trennt %1 ab.</translation>
+    </message>
+    <message>
+        <source>who votes; a joint one has both the old voters and the new</source>
+        <translation>wer abstimmt; eine gemeinsame enthält die alten und die neuen Wähler</translation>
+    </message>
+    <message>
+        <source>An election begins.</source>
+        <translation>Eine Wahl beginnt.</translation>
+    </message>
+    <message>
+        <source>That took %1 elections.</source>
+        <extracomment>The number is 2 or more</extracomment>
+        <translation>Dafür waren %1 Wahlen nötig.</translation>
+    </message>
+    <message>
+        <source>Snapshots in Raft</source>
+        <translation>Snapshots in Raft</translation>
     </message>
 </context>
 </TS>

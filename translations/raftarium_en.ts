@@ -138,6 +138,16 @@
     </message>
 </context>
 <context>
+    <name>raftarium::LecturePanel</name>
+    <message numerus="yes">
+        <source>%n servers</source>
+        <translation>
+            <numerusform>%n server</numerusform>
+            <numerusform>%n servers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>raftarium::LiveCommands</name>
     <message numerus="yes">
         <source>%n actions were not possible.</source>

@@ -1184,6 +1184,14 @@ Scenario: %3
         <source>at this very moment</source>
         <translation>就在此刻</translation>
     </message>
+    <message>
+        <source>Who could win an election now?</source>
+        <translation>现在谁能赢得选举？</translation>
+    </message>
+    <message>
+        <source>Something else, with my own answers</source>
+        <translation>其他问题，使用自己的选项</translation>
+    </message>
 </context>
 <context>
     <name>Speed</name>
@@ -4657,7 +4665,7 @@ Scenario: %3
         <translation>联合共识</translation>
     </message>
     <message>
-        <source>The same moment, with the cure. The entry now says **old+new**: whoever holds it needs a majority of the old voters and one of the new.</source>
+        <source>The same moment, with the cure. The entry now says **old+new**: whoever holds it needs a majority of the old voters and a majority of the new.</source>
         <translation>同一时刻，这次用上了对策。条目现在是**旧+新**：持有它的服务器既需要旧投票成员的多数派，也需要新投票成员的多数派。</translation>
     </message>
     <message>
@@ -4877,10 +4885,6 @@ Scenario: %3
         <translation>五台服务器的日志都是空的。客户端把命令发给**领导者** S1，其余的是**跟随者**。右边是各服务器的数据；任期稍后再讲。</translation>
     </message>
     <message>
-        <source>While it lives, the leader keeps sending **heartbeats**. Each one has restarted a follower&apos;s timer, with a new random length.</source>
-        <translation>领导者只要活着就不断发送**心跳**。每次心跳都让跟随者的计时器重新开始，时长重新随机选取。</translation>
-    </message>
-    <message>
         <source>It had the least time left. It became a **candidate** and asked for votes, which are now on their way.</source>
         <translation>它剩余的时间最少。它成为**候选人**并请求投票，选票正在路上。</translation>
     </message>
@@ -5017,14 +5021,6 @@ Scenario: %3
         <translation>问一问最多可以坏几台：两台。</translation>
     </message>
     <message>
-        <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5. A server that comes back loses its first try, because the others have already voted in that term.</source>
-        <translation>让大家举手投票，两人一组讨论，再投一次。按目前所学，答案似乎是“是”。可以指出 S5 最后的任期作为提示。回来的服务器第一次参选会失败，因为其他服务器在那个任期已经投过票。</translation>
-    </message>
-    <message>
-        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So it won at its second try, and replaced x=2.</source>
-        <translation>(d) S1 再次崩溃。S5 回来了。它最后的条目属于任期 3，比任期 2 的 x=2 更新。所以它第二次参选时获胜，并替换了 x=2。</translation>
-    </message>
-    <message>
         <source>(e) S1, S2 and S3 hold x=4, and S1 has committed everything up to it. Is that safe? S1 will crash and S5 will campaign twice, just as before.</source>
         <translation>(e) S1、S2、S3 持有 x=4，S1 已提交到它为止的全部条目。这安全吗？和刚才一样，S1 将崩溃，S5 将参选两次。</translation>
     </message>
@@ -5045,10 +5041,6 @@ Scenario: %3
         <translation>(a) S1 是任期 2 的领导者，在索引 2 写入了 x=2。它只传到了 S2：叉号拦下条目，但不拦选票。</translation>
     </message>
     <message>
-        <source>(c) S5 has crashed. S1 is back. It lost one election, and now leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has the new x=4.</source>
-        <translation>(c) S5 崩溃了。S1 回来，输掉一次选举后成为任期 4 的领导者。它把 x=2 复制给了 S3。随后它的消息被拦截，所以只有 S1 有新的 x=4。</translation>
-    </message>
-    <message>
         <source>Two more commands have reached S1. It sends them on in **AppendEntries** messages, which the network can delay and reorder. The large 1 in each entry is explained later.</source>
         <translation>又有两条命令到达 S1。它用 **AppendEntries** 消息转发命令，而网络可能延迟消息、打乱顺序。每个条目里的大号 1 稍后解释。</translation>
     </message>
@@ -5059,6 +5051,74 @@ Scenario: %3
     <message>
         <source>S1 has crashed, and the split is over. S5 asked first, and leads term 2. The red marks show the trouble: S1 has committed x=2, and S5 leads without it. That breaks **Leader Completeness**.</source>
         <translation>S1 崩溃了，分区也结束了。S5 最先请求投票，成为任期 2 的领导者。红色标记指出了问题：S1 已提交 x=2，而 S5 没有它却当上了领导者。这违反了**领导者完整性**。</translation>
+    </message>
+    <message>
+        <source>S5 has crashed, and S1 is back. It has asked for votes in term 3, and lost: S3 and S4 gave theirs to S5.</source>
+        <translation>S5 崩溃了，S1 回来了。它在任期 3 请求投票，但失败了：S3 和 S4 已经把票投给了 S5。</translation>
+    </message>
+    <message>
+        <source>A server votes once per term. So a server that comes back often loses its first try.</source>
+        <translation>每台服务器在一个任期内只投一票。所以回来的服务器第一次参选常常失败。</translation>
+    </message>
+    <message>
+        <source>S1 has tried again, and leads term 4.</source>
+        <translation>S1 再次参选，成为任期 4 的领导者。</translation>
+    </message>
+    <message>
+        <source>In a new term, everybody has a vote again. No running server has a later log than S1.</source>
+        <translation>在新的任期里，每台服务器又有了一票。运行中的服务器没有一台的日志比 S1 更新。</translation>
+    </message>
+    <message>
+        <source>(c) S1 has copied x=2 to S3. Then its messages were blocked, so only S1 has the new x=4.</source>
+        <translation>(c) S1 把 x=2 复制给了 S3。随后它的消息被拦截，所以只有 S1 有新的 x=4。</translation>
+    </message>
+    <message>
+        <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5.</source>
+        <translation>让大家举手投票，两人一组讨论，再投一次。按目前所学，答案似乎是“是”。可以指出 S5 最后的任期作为提示。</translation>
+    </message>
+    <message>
+        <source>S1 crashed again, and S5 came back. It lost its first try, and now leads term 5. Its last entry, of term 3, is later than x=2, of term 2.</source>
+        <translation>S1 再次崩溃，S5 回来了。它第一次参选失败，现在是任期 5 的领导者。它最后的条目属于任期 3，比任期 2 的 x=2 更新。</translation>
+    </message>
+    <message>
+        <source>(d) S5 has repaired the other logs. **x=2 is overwritten, although a majority held it.**</source>
+        <translation>(d) S5 修复了其他日志。**x=2 虽然曾在多数派上，还是被覆盖了**。</translation>
+    </message>
+    <message>
+        <source>No promise is broken, because S1 never committed x=2.</source>
+        <translation>没有任何承诺被违背，因为 S1 从未提交 x=2。</translation>
+    </message>
+    <message>
+        <source>While it lives, the leader keeps sending **heartbeats**. Each one restarts a follower&apos;s timer, with a new random length.</source>
+        <translation>领导者只要活着就不断发送**心跳**。每次心跳都让跟随者的计时器重新开始，时长重新随机选取。</translation>
+    </message>
+    <message>
+        <source>A whole change of members</source>
+        <translation>一次完整的成员变更</translation>
+    </message>
+    <message>
+        <source>Once more, without a split. S3 appends **old+new**, and counts both majorities from now on.</source>
+        <translation>再来一次，这次没有分区。S3 追加**旧+新**，从此同时计算两个多数派。</translation>
+    </message>
+    <message>
+        <source>The line below the logs counts the copies among the old voters, and among the new.</source>
+        <translation>日志下方的一行分别统计旧投票成员和新投票成员中的副本数。</translation>
+    </message>
+    <message>
+        <source>Both majorities hold old+new, so index 2 is committed. Only now does S3 append **new**.</source>
+        <translation>两个多数派都持有“旧+新”，所以索引 2 已提交。直到这时，S3 才追加**新**配置。</translation>
+    </message>
+    <message>
+        <source>From here on, only a server that holds old+new can be elected.</source>
+        <translation>从这时起，只有持有“旧+新”的服务器才能当选。</translation>
+    </message>
+    <message>
+        <source>A majority of the five holds new. The change is complete, and clients could be served all along.</source>
+        <translation>五台中的多数派持有新配置。变更完成了，期间一直可以为客户端服务。</translation>
+    </message>
+    <message>
+        <source>A server that is not among the new voters could be shut down now.</source>
+        <translation>不属于新投票成员的服务器现在可以关闭了。</translation>
     </message>
 </context>
 <context>
@@ -6775,6 +6835,21 @@ Scenario: %3
     </message>
 </context>
 <context>
+    <name>raftarium::AnswerRows</name>
+    <message>
+        <source>Answer %1</source>
+        <translation>选项 %1</translation>
+    </message>
+    <message>
+        <source>correct</source>
+        <translation>正确</translation>
+    </message>
+    <message>
+        <source>Answer %1 is correct</source>
+        <translation>选项 %1 正确</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::BoardPage</name>
     <message>
         <source>Could these logs occur?</source>
@@ -6887,6 +6962,10 @@ Scenario: %3
     <message>
         <source>Any later terms</source>
         <translation>任期不限</translation>
+    </message>
+    <message>
+        <source>Change the example</source>
+        <translation>修改示例</translation>
     </message>
 </context>
 <context>
@@ -8070,6 +8149,42 @@ Scenario: %3
         <source>Another ending</source>
         <translation>另一种结局</translation>
     </message>
+    <message>
+        <source>changing the run</source>
+        <translation>修改运行</translation>
+    </message>
+    <message>
+        <source>changing a step</source>
+        <translation>修改步骤</translation>
+    </message>
+    <message>
+        <source>removing a step</source>
+        <translation>移除步骤</translation>
+    </message>
+    <message>
+        <source>Only the steps of the first ending can be moved.</source>
+        <translation>只能移动第一个结局的步骤。</translation>
+    </message>
+    <message>
+        <source>moving a step</source>
+        <translation>移动步骤</translation>
+    </message>
+    <message>
+        <source>The step cannot go any further: steps follow the order of the run.</source>
+        <translation>这个步骤不能再移动了：步骤必须按运行的顺序排列。</translation>
+    </message>
+    <message>
+        <source>changing a question</source>
+        <translation>修改问题</translation>
+    </message>
+    <message>
+        <source>keeping the changed run</source>
+        <translation>保留修改后的运行</translation>
+    </message>
+    <message>
+        <source>keeping a what-if</source>
+        <translation>保留假设</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportChoices</name>
@@ -8106,6 +8221,10 @@ Scenario: %3
     <message>
         <source>The turning point</source>
         <translation>转折点</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>自动</translation>
     </message>
 </context>
 <context>
@@ -8827,10 +8946,6 @@ Click to go to the event that wrote it.</source>
         <translation>我自己的运行</translation>
     </message>
     <message>
-        <source>A lecture on Raft</source>
-        <translation>Raft 讲义</translation>
-    </message>
-    <message>
         <source>Added to the lecture as example %1.</source>
         <translation>已作为示例 %1 添加到讲义。</translation>
     </message>
@@ -8865,6 +8980,77 @@ Click to go to the event that wrote it.</source>
         <source>The version from which your changes were made is no longer known.</source>
         <translation>你的修改所基于的版本已无从得知。</translation>
     </message>
+    <message>
+        <source>confirming the notice</source>
+        <translation>确认提示</translation>
+    </message>
+    <message>
+        <source>changing the title</source>
+        <translation>修改标题</translation>
+    </message>
+    <message>
+        <source>A lecture on Raft</source>
+        <translation>Raft 讲义</translation>
+    </message>
+    <message>
+        <source>adding an example</source>
+        <translation>添加示例</translation>
+    </message>
+    <message>
+        <source>removing an example</source>
+        <translation>删除示例</translation>
+    </message>
+    <message>
+        <source>moving an example</source>
+        <translation>移动示例</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LectureOutline</name>
+    <message>
+        <source>Answer: %1</source>
+        <translation>答案：%1</translation>
+    </message>
+    <message>
+        <source>Question: %1</source>
+        <translation>问题：%1</translation>
+    </message>
+    <message>
+        <source>The start</source>
+        <translation>开头</translation>
+    </message>
+    <message>
+        <source>A step without a caption</source>
+        <translation>没有字幕的步骤</translation>
+    </message>
+    <message>
+        <source>Examples and their steps</source>
+        <translation>示例及其步骤</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Move earlier</source>
+        <translation>前移</translation>
+    </message>
+    <message>
+        <source>Move later</source>
+        <translation>后移</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Other ending: %1</source>
+        <translation>另一结局：%1</translation>
+    </message>
+    <message>
+        <source>What-if: %1</source>
+        <translation>假设：%1</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LecturePanel</name>
@@ -8877,10 +9063,6 @@ Click to go to the event that wrote it.</source>
         <translation>示例标题</translation>
     </message>
     <message>
-        <source>Examples</source>
-        <translation>示例</translation>
-    </message>
-    <message>
         <source>Save</source>
         <translation>保存</translation>
     </message>
@@ -8889,40 +9071,8 @@ Click to go to the event that wrote it.</source>
         <translation>更多…</translation>
     </message>
     <message>
-        <source>Show this example</source>
-        <translation>显示此示例</translation>
-    </message>
-    <message>
-        <source>Move up</source>
-        <translation>上移</translation>
-    </message>
-    <message>
-        <source>Move down</source>
-        <translation>下移</translation>
-    </message>
-    <message>
-        <source>Remove this example</source>
-        <translation>删除此示例</translation>
-    </message>
-    <message>
-        <source>Bring back the removed example</source>
-        <translation>恢复已删除的示例</translation>
-    </message>
-    <message>
         <source>not saved</source>
         <translation>未保存</translation>
-    </message>
-    <message>
-        <source>Add this run</source>
-        <translation>添加这次运行</translation>
-    </message>
-    <message>
-        <source>Add text slide</source>
-        <translation>添加文字幻灯片</translation>
-    </message>
-    <message>
-        <source>Five new servers</source>
-        <translation>五台新服务器</translation>
     </message>
     <message>
         <source>Logs from the board…</source>
@@ -8933,12 +9083,34 @@ Click to go to the event that wrote it.</source>
         <translation>一个场景…</translation>
     </message>
     <message>
-        <source>Add run…</source>
-        <translation>添加运行…</translation>
-    </message>
-    <message>
         <source>Present</source>
         <translation>演示</translation>
+    </message>
+    <message>
+        <source>Add…</source>
+        <translation>添加…</translation>
+    </message>
+    <message>
+        <source>A text slide</source>
+        <translation>文字幻灯片</translation>
+    </message>
+    <message>
+        <source>A new cluster</source>
+        <translation>新的集群</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers</source>
+        <translation>
+            <numerusform>%n 台服务器</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The run on the stage</source>
+        <translation>舞台上的运行</translation>
+    </message>
+    <message>
+        <source>changing the title</source>
+        <translation>修改标题</translation>
     </message>
 </context>
 <context>
@@ -8950,6 +9122,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>This is the beginning of the lecture.</source>
         <translation>已到讲义开头。</translation>
+    </message>
+    <message>
+        <source>changing the logs</source>
+        <translation>修改日志</translation>
+    </message>
+    <message>
+        <source>Undone: %1.</source>
+        <translation>已撤销：%1。</translation>
+    </message>
+    <message>
+        <source>Redone: %1.</source>
+        <translation>已重做：%1。</translation>
     </message>
 </context>
 <context>
@@ -10624,6 +10808,34 @@ Click to go to the event that wrote it.</source>
         <source>Nobody leads at that moment. Choose another moment under “Revealed”.</source>
         <translation>那一刻没有领导者。请在“揭晓”中另选一个时刻。</translation>
     </message>
+    <message>
+        <source>Answers</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>This is the correct answer.</source>
+        <translation>这是正确答案。</translation>
+    </message>
+    <message>
+        <source>This is not the correct answer.</source>
+        <translation>这不是正确答案。</translation>
+    </message>
+    <message>
+        <source>Type the question and at least two answers.</source>
+        <translation>请输入问题和至少两个选项。</translation>
+    </message>
+    <message>
+        <source>Tick each answer that is correct.</source>
+        <translation>请勾选每个正确的选项。</translation>
+    </message>
+    <message>
+        <source>The run decides this question, and shows that “%1” is correct.</source>
+        <translation>这个问题由运行决定，运行表明“%1”是正确的。</translation>
+    </message>
+    <message>
+        <source>A candidate needs the votes of a majority. It gets none from a server whose log is more up to date.</source>
+        <translation>候选人需要获得多数派的选票。日志比它更新的服务器不会给它投票。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::QuestionsPanel</name>
@@ -11062,10 +11274,6 @@ Click to go to the event that wrote it.</source>
 <context>
     <name>raftarium::StepEditor</name>
     <message>
-        <source>Steps</source>
-        <translation>步骤</translation>
-    </message>
-    <message>
         <source>Your notes; the class does not see them</source>
         <translation>你的备注；听众看不到</translation>
     </message>
@@ -11102,30 +11310,6 @@ Click to go to the event that wrote it.</source>
         <translation>移除图片</translation>
     </message>
     <message>
-        <source>Answer: %1</source>
-        <translation>答案：%1</translation>
-    </message>
-    <message>
-        <source>Question: %1</source>
-        <translation>问题：%1</translation>
-    </message>
-    <message>
-        <source>The start</source>
-        <translation>开头</translation>
-    </message>
-    <message>
-        <source>A step without a caption</source>
-        <translation>没有字幕的步骤</translation>
-    </message>
-    <message>
-        <source>Other ending: %1</source>
-        <translation>另一结局：%1</translation>
-    </message>
-    <message>
-        <source>What-if: %1</source>
-        <translation>假设：%1</translation>
-    </message>
-    <message>
         <source>The points of the slide, one on each line</source>
         <translation>幻灯片的要点，每行一个</translation>
     </message>
@@ -11158,10 +11342,6 @@ Click to go to the event that wrote it.</source>
         <translation>向学生提问</translation>
     </message>
     <message>
-        <source>The class is asked at the moment on the stage. The run gives the answer.</source>
-        <translation>在舞台显示的这一刻向学生提问。答案由运行给出。</translation>
-    </message>
-    <message>
         <source>A picture for the slide</source>
         <translation>幻灯片的图片</translation>
     </message>
@@ -11192,6 +11372,38 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Show your notes</source>
         <translation>显示你的备注</translation>
+    </message>
+    <message>
+        <source>Edit the logs…</source>
+        <translation>编辑日志…</translation>
+    </message>
+    <message>
+        <source>Add this run</source>
+        <translation>添加这次运行</translation>
+    </message>
+    <message>
+        <source>Your notes for the whole example; the class does not see them</source>
+        <translation>整个示例的备注；听众看不到</translation>
+    </message>
+    <message>
+        <source>typing</source>
+        <translation>输入</translation>
+    </message>
+    <message>
+        <source>The class is asked at the moment on the stage. The run gives the answer, or you give your own.</source>
+        <translation>在舞台显示的这一时刻向学生提问。答案由运行给出，也可以自己填写。</translation>
+    </message>
+    <message>
+        <source>changing the picture</source>
+        <translation>修改图片</translation>
+    </message>
+    <message>
+        <source>Remove the highlight</source>
+        <translation>取消高亮</translation>
+    </message>
+    <message>
+        <source>Highlight for the class</source>
+        <translation>为听众高亮显示</translation>
     </message>
 </context>
 <context>
@@ -27543,22 +27755,6 @@ Click to go to the event that wrote it.</source>
         <translation>**接下来：**</translation>
     </message>
     <message>
-        <source>changing a step</source>
-        <translation>修改步骤</translation>
-    </message>
-    <message>
-        <source>removing a step</source>
-        <translation>移除步骤</translation>
-    </message>
-    <message>
-        <source>changing a question</source>
-        <translation>修改问题</translation>
-    </message>
-    <message>
-        <source>keeping a what-if</source>
-        <translation>保留假设</translation>
-    </message>
-    <message>
         <source>this file cannot hold several slides</source>
         <translation>这种文件无法容纳多张幻灯片</translation>
     </message>
@@ -28886,7 +29082,7 @@ Click to go to the event that wrote it.</source>
         <translation>%1 在这里违反了一条规则：“%2”。</translation>
     </message>
     <message>
-        <source>%1 reaches only %2 of %3 servers.</source>
+        <source>%1 can count on only %2 of %3 servers.</source>
         <translation>%1 只能联系到 %3 台服务器中的 %2 台。</translation>
     </message>
     <message>
@@ -29080,14 +29276,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>That was round %1.</source>
         <translation>这是第 %1 轮。</translation>
-    </message>
-    <message>
-        <source>%1 wins term %2 with the vote of %3, in round %4.</source>
-        <translation>第 %4 轮中，%1 凭 %3 的选票赢得任期 %2。</translation>
-    </message>
-    <message>
-        <source>%1 wins term %2 with the votes of %3, in round %4.</source>
-        <translation>第 %4 轮中，%1 凭 %3 的选票赢得任期 %2。</translation>
     </message>
     <message>
         <source>✓ Safety holds</source>
@@ -29632,6 +29820,31 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>holds entry %1</source>
         <translation>持有条目 %1</translation>
+    </message>
+    <message>
+        <source>with these logs, some actions are impossible, and were left out</source>
+        <translation>使用这些日志时，有些操作无法执行，已被略去</translation>
+    </message>
+    <message>
+        <source>The network splits, and cuts off %1.</source>
+        <translation>网络发生分区，%1 被隔离。</translation>
+    </message>
+    <message>
+        <source>who votes; a joint one has both the old voters and the new</source>
+        <translation>谁有投票权；联合配置同时包含新旧投票成员</translation>
+    </message>
+    <message>
+        <source>An election begins.</source>
+        <translation>选举开始。</translation>
+    </message>
+    <message>
+        <source>That took %1 elections.</source>
+        <extracomment>The number is 2 or more</extracomment>
+        <translation>这一共用了 %1 次选举。</translation>
+    </message>
+    <message>
+        <source>Snapshots in Raft</source>
+        <translation>Raft 中的快照</translation>
     </message>
 </context>
 </TS>
