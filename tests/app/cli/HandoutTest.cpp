@@ -46,7 +46,7 @@ TEST_F(Handouts, AQuestionComesOnePageBeforeItsAnswer) {
 
     ASSERT_EQ(slides.size(), 16);
     EXPECT_TRUE(slides[1].endsWith("Which two will refuse S1? 1. e and f · 2. c and d · 3. a and b"));
-    EXPECT_TRUE(slides[2].contains("Which two will refuse S1? · c and d"));
+    EXPECT_TRUE(slides[2].contains("Which two will refuse S1? · 2. c and d"));
 }
 
 TEST_F(Handouts, AFigureHasItsPanelsAndExplainsOnlyItsMarks) {
