@@ -98,7 +98,9 @@ function(raftarium_precompiled name header)
     target_compile_options(${name}_options INTERFACE -O0)
   elseif(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT raftarium_in_browser)
     # Most of Clang's time went into optimising copies of strings and containers that it had inlined. Its limits are 225 and 325.
-    target_compile_options(${name}_options INTERFACE "SHELL:-mllvm -inline-threshold=90" "SHELL:-mllvm -inlinehint-threshold=120")
+    set(is_less $<BOOL:$<TARGET_PROPERTY:RAFTARIUM_LESS_INLINING>>)
+    target_compile_options(${name}_options INTERFACE
+      "SHELL:-mllvm -inline-threshold=$<IF:${is_less},40,90>" "SHELL:-mllvm -inlinehint-threshold=$<IF:${is_less},60,120>")
   endif()
   target_link_libraries(${name} PRIVATE ${name}_options)
   set_target_properties(${name} PROPERTIES RAFTARIUM_UNOPTIMISED ${arg_UNOPTIMISED})
@@ -111,13 +113,13 @@ function(raftarium_use_precompiled target name)
   endif()
 endfunction()
 
-# raftarium_library(NAME [MOC] PRECOMPILED name LINKS ...): this folder as a static library. script/check holds its includes
-# against LINKS.
+# raftarium_library(NAME [MOC] [LESS_INLINING] PRECOMPILED name LINKS ...): this folder as a static library. script/check holds
+# its includes against LINKS. LESS_INLINING compiles a tenth faster, and is for folders that mostly put texts and lists together.
 function(raftarium_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "MOC" "PRECOMPILED" "LINKS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "MOC;LESS_INLINING" "PRECOMPILED" "LINKS")
   add_library(${name} STATIC)
   raftarium_add_folder(${name})
-  set_target_properties(${name} PROPERTIES AUTOMOC ${arg_MOC} AUTOGEN_ORIGIN_DEPENDS OFF)
+  set_target_properties(${name} PROPERTIES AUTOMOC ${arg_MOC} AUTOGEN_ORIGIN_DEPENDS OFF RAFTARIUM_LESS_INLINING ${arg_LESS_INLINING})
   target_link_libraries(${name} PUBLIC raftarium_flags ${arg_LINKS})
   raftarium_use_precompiled(${name} ${arg_PRECOMPILED})
   # Of all copies of an inline function, the linker keeps the first. As options, optimised objects come before all others,
