@@ -75,7 +75,7 @@ TEST(CommandLine, TheStoryIsPrintedAsTextAndAsJson) {
         EXPECT_EQ(step["time"], object(events.value(step["event"].toInt()))["time"]);
         lost = step["kind"] == "lost" ? step : lost;
     }
-    EXPECT_EQ(lost["commands"], QJsonArray{"set x 9"});
+    EXPECT_EQ(lost["commands"].toArray(), QJsonArray{"set x 9"});
     EXPECT_EQ(run("simulate minority-leader --story --quiet").status, 2);
 }
 

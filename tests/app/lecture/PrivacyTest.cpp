@@ -91,9 +91,10 @@ TEST_F(Teaching, NotesLeaveAScreenThatTheClassGetsToSee) {
     openText(typed("two-notes.md"));
     present();
     const auto showsNotes = [](const QWidget& window) {
-        const auto cards = window.findChildren<NotesCard*>();
-        return std::ranges::any_of(cards,
-                                   [](const NotesCard* each) { return each->isVisible() && !each->notes().isEmpty(); });
+        return std::ranges::any_of(window.findChildren<QWidget*>(), [](const QWidget* each) {
+            const auto* card = dynamic_cast<const NotesCard*>(each);
+            return card && card->isVisible() && !card->notes().isEmpty();
+        });
     };
     ASSERT_TRUE(showsNotes(window()));
     window().files().askExportOfLecture();
