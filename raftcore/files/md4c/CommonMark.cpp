@@ -95,9 +95,7 @@ public:
             return 0;
         };
         parser.enter_span = [](MD_SPANTYPE type, void* detail, void* self) {
-            if (type == MD_SPAN_IMG)
-                static_cast<BlockCollector*>(self)->addPicture(static_cast<const MD_SPAN_IMG_DETAIL*>(detail)->src);
-            static_cast<BlockCollector*>(self)->words_.enter(type);
+            static_cast<BlockCollector*>(self)->enterSpan(type, detail);
             return 0;
         };
         parser.leave_span = [](MD_SPANTYPE type, void* /*detail*/, void* self) {
@@ -136,6 +134,17 @@ private:
             block_ = {Kind::heading, {}, {}, static_cast<const MD_BLOCK_H_DETAIL*>(detail)->level};
         else if (type == MD_BLOCK_CODE)
             isFenced_ = static_cast<const MD_BLOCK_CODE_DETAIL*>(detail)->fence_char != 0;
+    }
+
+    void enterSpan(MD_SPANTYPE type, const void* detail) {
+        if (type == MD_SPAN_IMG)
+            addPicture(static_cast<const MD_SPAN_IMG_DETAIL*>(detail)->src);
+        words_.enter(type);
+        // Nobody can click a link on a wall, so the class needs to read where it leads.
+        if (type == MD_SPAN_A && block_.kind != Kind::heading) {
+            const MD_ATTRIBUTE& address = static_cast<const MD_SPAN_A_DETAIL*>(detail)->href;
+            words_.addAddress({address.text, address.size});
+        }
     }
 
     void enterPartOfTable(MD_BLOCKTYPE type, const void* detail) {

@@ -53,12 +53,25 @@ void InlineText::enter(MD_SPANTYPE span) {
     }
 }
 
+void InlineText::addAddress(std::string_view address) {
+    const bool isStep = text_.starts_with("`{");
+    if (pictures_ == 0 && !isStep && (address.starts_with("https://") || address.starts_with("http://")))
+        address_ = address;
+    replaceAll(address_, "&amp;", "&");
+}
+
 void InlineText::leave(MD_SPANTYPE span) {
     // md4c 0.4 can end a span that it has not begun.
     if (closers_.empty())
         return;
     plain_ += closers_.back();
     closers_.pop_back();
+    if (const std::string address = span == MD_SPAN_A ? std::exchange(address_, {}) : ""; !address.empty()) {
+        // The words can be the address themselves. A badge has none.
+        const std::string place = address.substr(address.find("//") + 2);
+        if (!plain_.ends_with(place) && !(plain_ + '/').ends_with(place) && !hasGap_)
+            plain_ += " (" + address + ")";
+    }
     if (pictures_ > 0) {
         pictures_ -= span == MD_SPAN_IMG ? 1 : 0;
         hasGap_ = true;

@@ -13,6 +13,8 @@ namespace raft {
 class InlineText {
 public:
     void enter(MD_SPANTYPE span);
+    /// Adds the web address of the link that has just begun, behind its words. A caption does without.
+    void addAddress(std::string_view address);
     void leave(MD_SPANTYPE span);
     void add(MD_TEXTTYPE type, std::string_view text);
     /// Fills in the block's text, and how much of it is emphasized.
@@ -28,6 +30,8 @@ private:
     std::string plain_;
     /// What the end of each open span adds to the words.
     std::vector<std::string> closers_;
+    /// The address of the open link, if it is to be shown.
+    std::string address_;
     /// The places in `text_` of each "**" that CommonMark does not take for bold.
     std::vector<std::size_t> looseStars_;
     std::size_t emphasized_ = 0;

@@ -46,7 +46,8 @@ std::string shownOfLecture(const Lecture& lecture) {
 TEST(LectureFiles, AHandwrittenOneIsReadWhole) {
     Lecture lecture = lectureIn(lectureText("by-hand.md"));
     EXPECT_EQ(lecture.title, "Week three");
-    EXPECT_EQ(wordsOf(lecture.about), "For the second half, see the paper.\nminutes · subject\n20 · elections");
+    EXPECT_EQ(wordsOf(lecture.about),
+              "For the second half, see the paper (https://raft.github.io).\nminutes · subject\n20 · elections");
     ASSERT_EQ(lecture.examples.size(), 7U);
     EXPECT_EQ(lecture.examples[1].slide, (TextSlide{{}, {"board.png"}})) << "it follows the first run";
     lecture.examples.erase(lecture.examples.begin() + 1);
@@ -108,6 +109,17 @@ TEST(LectureFiles, AnEditedLineKeepsItsLinksAndEmphasis) {
         for (const char* markup : {"day**", "](https://example.org/a.pdf).", "_Hint_", "[the notes][n]"})
             EXPECT_NE(writeLecture(lecture).value().find(markup), std::string::npos) << markup;
     }
+}
+
+TEST(LectureFiles, ASlideShowsWhereALinkToTheWebLeads) {
+    const Lecture lecture =
+        lectureIn("# A\n\n<!-- Raftarium lecture -->\n\n## [B](https://example.org)\n\n"
+                  "- Read [the paper](https://example.org/a_b.pdf?c=1&amp;d=2).\n"
+                  "- <https://example.org/c>, [example.org](https://example.org/), [notes](n.md)\n");
+
+    EXPECT_EQ(lecture.examples.at(0).title, "B");
+    EXPECT_EQ(linesOf(lecture.examples.at(0).slide.value()), "Read the paper (https://example.org/a_b.pdf?c=1&d=2).\n"
+                                                             "https://example.org/c, example.org, notes");
 }
 
 TEST(LectureFiles, MarkupGoesWithTheLastOfItsWords) {
