@@ -35,7 +35,7 @@ public:
         if (const auto weather = object_.find("weather"))
             configuration_.weather = readWeather(*weather);
         if (const auto behaviour = object_.find("behaviour")) {
-            if (const auto number = behaviour->integer(1, static_cast<std::uint64_t>(kPresentBehaviour)))
+            if (const auto number = behaviour->integer(1, static_cast<std::uint64_t>(kLatestBehaviour)))
                 configuration_.behaviour = static_cast<Behaviour>(*number);
         }
         if (const auto leader = object_.find("leader"))

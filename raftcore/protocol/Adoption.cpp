@@ -73,10 +73,14 @@ void Server::adoptRole(Role role, Effects& effects) {
         state_.persistent.votedFor = state_.id;
     if (role == Role::leader) {
         state_.receiving.reset();
+        const Log& log = state_.persistent.log;
+        Index next = log.lastIndex() + 1;
+        while (behaviour_ >= Behaviour::fourth && log.has(next - 1) &&
+               log.termAt(next - 1) == state_.persistent.currentTerm)
+            --next;
         for (const ServerId peer : state_.configuration.members()) {
             if (peer != state_.id)
-                state_.peers.push_back(
-                    {.peer = peer, .nextIndex = state_.persistent.log.lastIndex() + 1, .heardAt = now_});
+                state_.peers.push_back({.peer = peer, .nextIndex = next, .heardAt = now_});
         }
     }
     effects.changed |= change::kRole | change::kLeader | change::kVotedFor;

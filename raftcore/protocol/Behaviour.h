@@ -19,9 +19,13 @@ enum class Behaviour : std::uint32_t {
     /// A clock that is set back past its start shows a negative time, so that leases last as long as timers do. Before,
     /// it showed 0, and its leases ended early.
     third = 3,
+    /// If a run starts with a leader that has entries of its own term, nextIndex is the first of them, as its election
+    /// has left it. Before, it was behind them.
+    fourth = 4,
 };
 
-/// The behaviour of new runs.
+/// The behaviour of new runs. Only those that need a later one name it, so that older programs can open the others.
 inline constexpr Behaviour kPresentBehaviour = Behaviour::third;
+inline constexpr Behaviour kLatestBehaviour = Behaviour::fourth;
 
 } // namespace raft

@@ -413,8 +413,11 @@ raft::Scenario BoardPage::startScenario() const {
                                .arg(logsOnOneLine(answer_->reply, answer_->notes.firstIndex))
                                .toStdString();
     scenario.cluster = *answer_->reply.start;
-    for (raft::StartingServer& server : scenario.cluster.servers)
+    for (raft::StartingServer& server : scenario.cluster.servers) {
         server.stopped = board_->board().stopped.contains(server.id);
+        if (server.id == scenario.cluster.leader && server.currentTerm.value_or(server.lastTerm()) == server.lastTerm())
+            scenario.cluster.behaviour = raft::Behaviour::fourth;
+    }
     scenario.minorVersion = raft::minorVersionFor(scenario.cluster);
     scenario.view = R"({"layout":"rows"})";
     return scenario;

@@ -36,7 +36,7 @@ inline Json schemaConstants() {
             {"kMaximumStartIndex", kMaximumStartIndex},
             {"kMaximumSteps", kMaximumSteps},
             {"kMaximumStretch in ms", millisecondsJson(kMaximumStretch)},
-            {"kPresentBehaviour", kPresentBehaviour}};
+            {"kLatestBehaviour", kLatestBehaviour}};
 }
 
 /// The schema of an object with the fields that `describe` adds.
