@@ -30771,10 +30771,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>eine Goroutine von %1 festhalten oder freigeben</translation>
     </message>
     <message>
-        <source>%1 gets no vote from %2, because its own log is less up to date.</source>
-        <translation>%1 bekommt keine Stimme von %2, weil das eigene Log weniger aktuell ist.</translation>
-    </message>
-    <message>
         <source>The messages from %1 to %2 are dropped.</source>
         <translation>Die Nachrichten von %1 an %2 werden verworfen.</translation>
     </message>
@@ -30793,10 +30789,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Entries: term, command</source>
         <translation>Einträge: Term, Befehl</translation>
-    </message>
-    <message>
-        <source>committed, not yet told</source>
-        <translation>committet, weiß es nicht</translation>
     </message>
     <message>
         <source>%1 hears that %3 has accepted its AppendEntries.</source>
@@ -31081,6 +31073,71 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 crashes, and its last messages to %2 are lost.</source>
         <translation>%1 stürzt ab, und seine letzten Nachrichten an %2 gehen verloren.</translation>
+    </message>
+    <message>
+        <source>with these logs, this is impossible, and was left out:</source>
+        <translation>mit diesen Logs ist Folgendes unmöglich und wurde weggelassen:</translation>
+    </message>
+    <message>
+        <source>The majority needed the slow disk of %1.</source>
+        <translation>Die Mehrheit brauchte die langsame Platte von %1.</translation>
+    </message>
+    <message>
+        <source>A majority held it without waiting for %1.</source>
+        <translation>Eine Mehrheit hatte es, ohne auf %1 zu warten.</translation>
+    </message>
+    <message>
+        <source>Some carry %1.</source>
+        <translation>Einige enthalten %1.</translation>
+    </message>
+    <message>
+        <source>Raft when servers and links fail</source>
+        <translation>Raft, wenn Server und Verbindungen ausfallen</translation>
+    </message>
+    <message>
+        <source> of term </source>
+        <extracomment>After &quot;Entry 2&quot; or &quot;5 entries&quot;, and before the number of a term</extracomment>
+        <translation> aus Term </translation>
+    </message>
+    <message>
+        <source>%1 hears of term %2 from a late request for its vote, and steps down.</source>
+        <translation>%1 erfährt aus einer verspäteten Bitte um seine Stimme von Term %2 und tritt zurück.</translation>
+    </message>
+    <message>
+        <source>%1 is to replace %2 as a voter.</source>
+        <translation>%1 soll %2 als Wähler ersetzen.</translation>
+    </message>
+    <message>
+        <source>Entry %1 is confirmed by %2 of %3 old voters, and %4 of %5 new.</source>
+        <translation>Eintrag %1 ist von %2 der %3 alten und %4 der %5 neuen Wähler bestätigt.</translation>
+    </message>
+    <message>
+        <source>%1 gets no vote from %2, because the log of %1 is less up to date.</source>
+        <translation>%1 bekommt keine Stimme von %2, weil das Log von %1 weniger aktuell ist.</translation>
+    </message>
+    <message>
+        <source>They gave up %1.</source>
+        <translation>Sie haben %1 aufgegeben.</translation>
+    </message>
+    <message>
+        <source>%1 is removed.</source>
+        <translation>%1 ist entfernt.</translation>
+    </message>
+    <message>
+        <source>%1 are removed.</source>
+        <translation>%1 sind entfernt.</translation>
+    </message>
+    <message>
+        <source>A local read can return an old value</source>
+        <translation>Lokales Lesen kann einen alten Wert liefern</translation>
+    </message>
+    <message>
+        <source>committed, not known there</source>
+        <translation>committet, dort unbekannt</translation>
+    </message>
+    <message>
+        <source>They</source>
+        <translation>Sie</translation>
     </message>
 </context>
 </TS>

@@ -30739,10 +30739,6 @@ Click to go to the event that wrote it.</source>
         <translation>拦住或放行 %1 的 goroutine</translation>
     </message>
     <message>
-        <source>%1 gets no vote from %2, because its own log is less up to date.</source>
-        <translation>%1 得不到 %2 的选票，因为自己的日志不够新。</translation>
-    </message>
-    <message>
         <source>The messages from %1 to %2 are dropped.</source>
         <translation>从 %1 发往 %2 的消息被丢弃。</translation>
     </message>
@@ -30761,10 +30757,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Entries: term, command</source>
         <translation>条目：任期、命令</translation>
-    </message>
-    <message>
-        <source>committed, not yet told</source>
-        <translation>已提交，尚未得知</translation>
     </message>
     <message>
         <source>%1 hears that %3 has accepted its AppendEntries.</source>
@@ -31049,6 +31041,71 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 crashes, and its last messages to %2 are lost.</source>
         <translation>%1 崩溃，它最后发给 %2 的消息丢失了。</translation>
+    </message>
+    <message>
+        <source>with these logs, this is impossible, and was left out:</source>
+        <translation>使用这些日志时，以下操作无法执行，已被略去：</translation>
+    </message>
+    <message>
+        <source>The majority needed the slow disk of %1.</source>
+        <translation>多数派需要等待 %1 的慢速磁盘。</translation>
+    </message>
+    <message>
+        <source>A majority held it without waiting for %1.</source>
+        <translation>多数派无需等待 %1 就已持有它。</translation>
+    </message>
+    <message>
+        <source>Some carry %1.</source>
+        <translation>其中一些带有 %1。</translation>
+    </message>
+    <message>
+        <source>Raft when servers and links fail</source>
+        <translation>服务器和链路都出故障时的 Raft</translation>
+    </message>
+    <message>
+        <source> of term </source>
+        <extracomment>After &quot;Entry 2&quot; or &quot;5 entries&quot;, and before the number of a term</extracomment>
+        <translation> · 任期 </translation>
+    </message>
+    <message>
+        <source>%1 hears of term %2 from a late request for its vote, and steps down.</source>
+        <translation>%1 从一条迟到的投票请求得知任期 %2，于是退位。</translation>
+    </message>
+    <message>
+        <source>%1 is to replace %2 as a voter.</source>
+        <translation>%1 将取代 %2 成为投票成员。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is confirmed by %2 of %3 old voters, and %4 of %5 new.</source>
+        <translation>条目 %1 已获 %3 个旧投票成员中的 %2 个、%5 个新投票成员中的 %4 个确认。</translation>
+    </message>
+    <message>
+        <source>%1 gets no vote from %2, because the log of %1 is less up to date.</source>
+        <translation>%1 得不到 %2 的选票，因为 %1 的日志不够新。</translation>
+    </message>
+    <message>
+        <source>They gave up %1.</source>
+        <translation>它们放弃了 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is removed.</source>
+        <translation>%1 已被移除。</translation>
+    </message>
+    <message>
+        <source>%1 are removed.</source>
+        <translation>%1 已被移除。</translation>
+    </message>
+    <message>
+        <source>A local read can return an old value</source>
+        <translation>本地读取可能返回旧值</translation>
+    </message>
+    <message>
+        <source>committed, not known there</source>
+        <translation>已提交，此处尚未得知</translation>
+    </message>
+    <message>
+        <source>They</source>
+        <translation>它们</translation>
     </message>
 </context>
 </TS>

@@ -41,8 +41,8 @@ PresentationCommands::~PresentationCommands() {
 
 void PresentationCommands::followScreen() {
     if (presentation_) {
-        if (lecture_.shown() && !std::exchange(isInLecture_, true))
-            assignKeys();
+        isInLecture_ = isInLecture_ || lecture_.shown() != nullptr;
+        assignKeys();
         presentation_->setScreens(lecture_.screens());
         presentation_->setScreen(lecture_.text(), lecture_.slide());
     }
@@ -133,11 +133,14 @@ void PresentationCommands::assignKeys() {
     bookmark_->setShortcuts(onlyIf(!isPresented, {Qt::Key_B}));
     removeBookmark_->setShortcuts(onlyIf(!isPresented, {Qt::SHIFT | Qt::Key_B}));
     black_->setShortcuts(Keys{Qt::Key_Period} + onlyIf(isPresented, {Qt::Key_B, Qt::SHIFT | Qt::Key_B}));
-    next_->setShortcuts(keysFor(Qt::Key_PageDown) + onlyIf(isInLecture_, {Qt::Key_Right, Qt::Key_Down}));
+    // A text slide has no events. A step would show the cluster that waits behind it.
+    const bool isOnSlide = isInLecture_ && lecture_.slide() != nullptr;
+    next_->setShortcuts(keysFor(Qt::Key_PageDown) + onlyIf(isInLecture_, {Qt::Key_Right, Qt::Key_Down}) +
+                        onlyIf(isOnSlide, {Qt::SHIFT | Qt::Key_Right}));
     previous_->setShortcuts(keysFor(Qt::Key_PageUp) +
                             onlyIf(isInLecture_, {Qt::Key_Left, Qt::Key_Up, Qt::Key_Backspace}));
     commands_.transport().forward->setShortcuts(onlyIf(!isInLecture_, {Qt::Key_Right}) +
-                                                onlyIf(isPresented, {Qt::SHIFT | Qt::Key_Right}));
+                                                onlyIf(isPresented && !isOnSlide, {Qt::SHIFT | Qt::Key_Right}));
     commands_.transport().back->setShortcuts(onlyIf(!isInLecture_, {Qt::Key_Left}) +
                                              onlyIf(isPresented, {Qt::SHIFT | Qt::Key_Left}));
     if (presentation_)

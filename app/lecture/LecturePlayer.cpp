@@ -369,6 +369,10 @@ void LecturePlayer::startTimers() {
 /// After each action the run waits, so that the class can guess what will happen.
 void LecturePlayer::followAction() {
     const raft::EventIndex events = session_.events();
+    // A server that was selected only to act on it must not become a highlight of the next caption.
+    if (const std::size_t actions = session_.timeline().history().actions().size();
+        std::exchange(actions_, actions) < actions && editor_ && !isPresenting_ && !lessons_.guide())
+        view_.select({});
     if (!isPresenting_ || !isWhatIf() || lessons_.guide() || events == 0 ||
         !session_.timeline().history().actionAt(events - 1))
         return;

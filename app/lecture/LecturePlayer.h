@@ -121,6 +121,8 @@ private:
     /// True while the run plays to `at_`.
     bool isOnWay_ = false;
     std::optional<WhatIf> whatIf_;
+    /// How many actions the shown branch had when it last changed.
+    std::size_t actions_ = 0;
     /// The text slide among the screens, if there is one.
     std::shared_ptr<const TextSlidePainter> slide_;
     raft::LessonPosition leftStep_;

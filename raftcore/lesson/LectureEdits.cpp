@@ -3,6 +3,7 @@
 
 #include "raftcore/history/scenario/Recording.h"
 #include "raftcore/lesson/MarkupMerge.h"
+#include "raftcore/story/StoryBook.h"
 #include "raftcore/values/Letters.h"
 
 #include <algorithm>
@@ -90,11 +91,34 @@ static void moveToSameMoments(LessonPart& part, Timeline& after, Timeline& befor
     }
 }
 
+/// Names the first few actions of the old run that the new one lacks.
+static Text problemOfLostActions(const Timeline& before, const Timeline& after) {
+    constexpr std::size_t kMostNamed = 3;
+    Text problem = QT_TRANSLATE_NOOP("text", "with these logs, some actions are impossible, and were left out");
+    auto kept = after.history().actions().begin();
+    for (const PlacedAction& old : before.history().actions()) {
+        if (kept != after.history().actions().end() && kept->action == old.action) {
+            ++kept;
+            continue;
+        }
+        const std::vector<StoryStep> steps = storyOf(before, kMainBranch, old.event, old.event + 1);
+        const auto isOwn = [](const StoryStep& each) { return each.kind != StoryKind::start; };
+        if (const auto step = std::find_if(steps.begin(), steps.end(), isOwn);
+            step != steps.end() && problem.next.size() < kMostNamed)
+            problem.next.emplace_back(step->text.source.c_str(), step->text.arguments);
+    }
+    if (!problem.next.empty())
+        problem.source = QT_TRANSLATE_NOOP("text", "with these logs, this is impossible, and was left out:");
+    return problem;
+}
+
 Example withLogsOf(const Scenario& board, Example example) {
     Timeline before = timelineOf(example.run);
     Scenario& run = example.run;
     std::tie(run.cluster.servers, run.cluster.leader, run.cluster.committed) =
         std::tie(board.cluster.servers, board.cluster.leader, board.cluster.committed);
+    if (board.cluster.behaviour > kPresentBehaviour)
+        run.cluster.behaviour = board.cluster.behaviour;
     if (!problemsOf(run.cluster).empty())
         run.cluster = board.cluster;
     run.outcome.clear();
@@ -114,7 +138,7 @@ Example withLogsOf(const Scenario& board, Example example) {
     if (onOtherEndings(after) < onOtherEndings(before))
         example.problem = QT_TRANSLATE_NOOP("text", "with these logs, steps of another ending are lost");
     else if (after.history().actions().size() < before.history().actions().size())
-        example.problem = QT_TRANSLATE_NOOP("text", "with these logs, some actions are impossible, and were left out");
+        example.problem = problemOfLostActions(before, after);
     else if (example.hasTexts())
         example.problem = kChangedRun;
     example.part().seed = run.cluster.seed;

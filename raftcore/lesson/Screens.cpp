@@ -57,6 +57,13 @@ static void addBookmarkScreens(Screens& screens, const Timeline& timeline, Branc
     }
 }
 
+static bool hasLogsToRepair(const Cluster& cluster) {
+    const auto differs = [&cluster](const Host& host) {
+        return host.server.state().persistent.log.hash() != cluster.server(cluster.leader()).persistent.log.hash();
+    };
+    return cluster.leader() != 0 && std::any_of(cluster.hosts().begin(), cluster.hosts().end(), differs);
+}
+
 Screens screensOf(const Example& example, const Timeline& timeline, Misfits misfits, const PlayedLesson* earlier) {
     if (example.slide)
         return {{{Screen::Kind::text, {}, example.title, {}, *example.slide}}};
@@ -65,6 +72,8 @@ Screens screensOf(const Example& example, const Timeline& timeline, Misfits misf
         addStepScreens(screens, i, misfits);
     if (screens.all.empty())
         screens.all.emplace_back();
+    screens.isAboutRepair =
+        example.run.cluster.leader != 0 && hasLogsToRepair(timeline.history(kMainBranch).stateAfter(0));
     for (const BranchInfo& branch : timeline.tree().branches()) {
         if (branch.id != kMainBranch && example.presents(branch))
             addBookmarkScreens(screens, timeline, branch.id);

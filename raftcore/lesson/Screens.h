@@ -30,6 +30,9 @@ struct Screens {
     std::vector<Screen> all{};
     /// Null for a text slide.
     std::shared_ptr<const PlayedLesson> played{};
+    /// Whether it plays on from a board on which a leader has logs to repair. That cannot be followed without
+    /// nextIndex.
+    bool isAboutRepair = false;
 
     [[nodiscard]] const LessonStep& stepOf(const Screen& screen) const {
         return played->lesson.parts.front().steps[screen.step];

@@ -7,6 +7,10 @@
 
 namespace raft::story {
 
+static constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
+static constexpr const char* kHeldUnheard =
+    QT_TRANSLATE_NOOP("text", "A majority holds %2, but their answers do not reach %1. So it is not committed.");
+
 /// Opening a session is no command of a user.
 static bool isCommandEntry(const Entry& entry) {
     return entry.command() && entry.command()->kind != CommandKind::openSession &&
@@ -338,6 +342,25 @@ static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>
     return text;
 }
 
+/// Says whether the commit of this event has waited for a slow disk. Empty if no disk is slow.
+static Text roleOfSlowDisks(const Telling& telling, const IndexedEntry& command) {
+    ServerSet slow;
+    bool isNeeded = false;
+    for (const Host& host : telling.cluster.hosts()) {
+        if (host.diskState != DiskState::slow || host.stopped)
+            continue;
+        slow.insert(host.id());
+        isNeeded = isNeeded || holdsEntry(host.durable().log, command.index, command.entry.term);
+    }
+    const ServerId last = telling.sender() != 0 ? telling.sender() : telling.host ? telling.host->id() : 0;
+    if (slow.contains(last))
+        return {QT_TRANSLATE_NOOP("text", "The majority needed the slow disk of %1."), {telling.cluster.nameOf(last)}};
+    if (slow.empty() || isNeeded)
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "A majority held it without waiting for %1."),
+            {serverNames(slow, telling.cluster)}};
+}
+
 void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> commands, bool hasOldEntries,
                              Time since) {
     constexpr std::size_t kRemembered = 4;
@@ -350,13 +373,15 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
     named_.erase(named_.begin(), named_.end() - static_cast<std::ptrdiff_t>(std::min(named_.size(), kRemembered)));
     Text text = counted(commands.size(), isAgain ? kCommittedAgain : QT_TRANSLATE_NOOP("text", "%1 is committed."),
                         QT_TRANSLATE_NOOP("text", "%1 are committed."), {commandNames(commands, Place::atBeginning)});
-    if (hasOldEntries && telling.isSound)
+    if (hasOldEntries && telling.isSound) {
         addSentences(
             text, QT_TRANSLATE_NOOP(
                       "text", "A majority holds an entry of the leader's own term, and that commits all before it."));
-    else if (constexpr Time kMillisecond = 1'000; isTimed_ && since != kNever && commands.size() == 1)
+    } else if (constexpr Time kMillisecond = 1'000; isTimed_ && since != kNever && commands.size() == 1) {
         addSentences(text, {QT_TRANSLATE_NOOP("text", "That took %1 ms."),
                             {number((telling.event.record.time - since + kMillisecond / 2) / kMillisecond)}});
+        addSentences(text, roleOfSlowDisks(telling, commands.front()));
+    }
     if (telling.isSound)
         addSentences(text, resultsOfSwaps(telling.cluster.committed(), commands));
     telling.tell(StoryKind::committed, std::move(text), serversWith(telling.host ? telling.host->id() : 0),
@@ -381,7 +406,12 @@ void Commands::tellLost(const Telling& telling, const std::vector<Key>& keys, bo
     }
     if (lost.empty())
         return;
-    const std::vector<std::string> names{commandNames(lost, Place::atBeginning)};
+    std::vector<std::string> names{commandNames(lost, Place::atBeginning)};
+    // Without its term, "entry 2" would be taken for the one that is committed there.
+    if (const Term term = lost.front().entry.term;
+        isReplaced && !lost.front().entry.command()->isNamed() && term == lost.back().entry.term)
+        //: After "Entry 2" or "5 entries", and before the number of a term
+        names.front() += asWords(QT_TRANSLATE_NOOP("text", " of term ")) + number(term);
     Text text =
         isReplaced
             ? counted(lost.size(),

@@ -187,7 +187,10 @@ void Details::tellFirsts(const Telling& telling) {
             telling.state().persistent.log.lastIndex() < telling.cluster.committed().lastIndex())
             return;
         told_.push_back(reason);
-        telling.tell(StoryKind::detail, textOf(sentence, telling), {telling.host->id()});
+        // The last message of a leader that has crashed is there by chance.
+        const Host* sender = telling.cluster.findHost(telling.sender());
+        telling.tell(StoryKind::detail, textOf(sentence, telling), {telling.host->id()}).isMinor =
+            reason == Reason::appendRefusedOldTerm && sender && sender->stopped && !isSteered_;
     };
     for (const Because& because : telling.event.reasons) {
         for (const DetailText& each : kFirstTexts) {

@@ -27,11 +27,19 @@ void Elections::forgetFailures() { hopeless_ = ignored_ = refused_ = {}; }
 
 static void tellStepDown(const Telling& telling, Term led) {
     const Term term = telling.state().persistent.currentTerm;
+    const Host* sender = telling.cluster.findHost(telling.sender());
+    const bool isOldRequest =
+        sender && telling.event.message->message->kind() == MessageKind::requestVote && leads(*sender);
     if (telling.reason(Reason::quorumLost))
         telling.tellOfHost(StoryKind::stepsDown,
                            QT_TRANSLATE_NOOP("text", "%1 has not heard from a majority for too long, and steps down."));
     else if (telling.reason(Reason::leaderRemoved))
         telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 is no longer a voter, and steps down."));
+    else if (term > led && telling.host->knows(part::kCurrentTerm) && isOldRequest)
+        telling.tellOfHost(
+            StoryKind::stepsDown,
+            QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from a late request for its vote, and steps down."),
+            {number(term)});
     else if (term > led && telling.host->knows(part::kCurrentTerm))
         telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down."),
                            {number(term)});
@@ -206,7 +214,7 @@ static std::vector<IndexedEntry> lackedBy(const Log& candidate, const Log& voter
 }
 
 static void tellRefusal(const Telling& telling, const ServerSet& ahead) {
-    Text text(QT_TRANSLATE_NOOP("text", "%1 gets no vote from %2, because its own log is less up to date."),
+    Text text(QT_TRANSLATE_NOOP("text", "%1 gets no vote from %2, because the log of %1 is less up to date."),
               {telling.name(), serverNames(ahead, telling.cluster)});
     const std::vector<IndexedEntry> lacked =
         lackedBy(telling.state().persistent.log, telling.cluster.server(*ahead.begin()).persistent.log);

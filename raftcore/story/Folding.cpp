@@ -102,10 +102,7 @@ int importanceOf(Kind kind) {
 
 bool isRefusedForItsLog(const StoryStep& step) { return step.kind == Kind::noWinner && !step.commands.empty(); }
 
-/// The phases of a change of members matter less than its beginning and its end.
 int importanceOf(const StoryStep& step) {
-    if (step.text.source == kEndsJoint)
-        return importanceOf(Kind::detail);
     // A commit with more to say ends what an earlier step has left open.
     if (step.kind == Kind::committed && !step.text.next.empty())
         return importanceOf(Kind::stuck);
@@ -314,6 +311,17 @@ Steps withStuckCommandsAsOne(const Steps& steps) {
 
 // ---- Repairs.
 
+/// What each server that catches up in these steps has given up for that. Empty if it is not the same for all.
+std::string givenUpByAll(StepRun run) {
+    std::set<std::string> all;
+    for (const StoryStep& step : run) {
+        const std::vector<Text>& asides = step.text.next;
+        if (step.kind == Kind::caughtUp)
+            all.insert(!asides.empty() && asides.front().source == kGaveUp ? asides.front().arguments.back() : "");
+    }
+    return all.size() == 1 ? *all.begin() : std::string();
+}
+
 StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     ServerSet repaired;
     Steps parts;
@@ -339,6 +347,8 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     }
     if (repaired.size() > 1)
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
+    if (const std::string commands = givenUpByAll(run); repaired.size() > 1 && lost.empty() && !commands.empty())
+        addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They gave up %1."), {commands}});
     if (lost.size() == 1)
         addSentences(all.text, lost.front().text);
     else if (!lost.empty())
@@ -369,7 +379,9 @@ Steps withShortTexts(Steps steps) {
     for (std::size_t i = 0; i < steps.size(); ++i) {
         Text& text = steps[i].text;
         areVotersNamed = text.source == kNewVoters || (areVotersNamed && text.source != kChangeCommitted);
-        if (areVotersNamed && text.source == kBeginsJoint)
+        const bool isReplacing =
+            i > 0 && steps[i - 1].text.source == kReplacesVoter && steps[i - 1].event == steps[i].event;
+        if ((areVotersNamed || isReplacing) && text.source == kBeginsJoint)
             text.source = kBeginsJointInShort;
         if (text.next.size() > 1 && text.next.front().source == kKeptOnDisk)
             text.next.erase(text.next.begin());
@@ -459,8 +471,11 @@ Steps withLossesAsOne(const Steps& steps, const Cluster& names) {
         all.text = {isCut ? kIsCutOneWay : kAreDropped, {serverNames(senders, names), serverNames(receivers, names)}};
         if (isCut)
             all.text.next = run.back().text.next;
-        if (!all.commands.empty())
+        const auto carries = [](const StoryStep& each) { return !each.commands.empty(); };
+        if (std::all_of(run.begin(), run.end(), carries))
             addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They carry %1."), {commandNames(all.commands)}});
+        else if (!all.commands.empty())
+            addSentences(all.text, {QT_TRANSLATE_NOOP("text", "Some carry %1."), {commandNames(all.commands)}});
         return all;
     });
 }
@@ -553,7 +568,8 @@ std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
         // Majorities are counted among those voters from then on.
         if (lastChange && step.kind != Kind::standing)
             causes[i].insert(*lastChange);
-        lastChange = step.text.source == kChangeCommitted ? std::optional(i) : lastChange;
+        if (step.text.source == kChangeCommitted || step.text.source == kEndsJoint)
+            lastChange = i;
         // An election is explained by what was done to the leader before.
         if (step.kind == Kind::leader) {
             if (const auto done = lastActionOn.find(leader); done != lastActionOn.end() && done->second > elected)
@@ -595,15 +611,23 @@ Text briefTextOf(const StoryStep& step) {
     Text text = step.text;
     // That several can crash at once is rather the point than an aside.
     const bool isOfSeveral = text.source == kSeveralCrash;
-    std::erase_if(text.next, [isOfSeveral, isLong = text.next.size() > 1](const Text& each) {
-        return (each.source == kKeepsMajority && !isOfSeveral) ||
-               (isLong && (each.source == kNotHeld || each.source == kReachesOnly || each.source == kLacks));
-    });
+    std::erase_if(
+        text.next, [isOfSeveral, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
+            return (each.source == kKeepsMajority && !isOfSeveral) ||
+                   (isLong && (each.source == kNotHeld || each.source == kReachesOnly || each.source == kLacks));
+        });
     return text;
 }
 
 bool tellsSendingAndCommit(const StoryStep& step) {
     return step.text.source == kOneCommitted || step.text.source == kSomeCommitted;
+}
+
+Text sendingOf(const StoryStep& step) { return {kSent, step.text.arguments}; }
+
+Text mentionOf(const StoryStep& step, bool isAlone) {
+    const bool keepsAsides = step.kind == Kind::leader || (step.text.source == kSeveralCrash && isAlone);
+    return keepsAsides ? briefTextOf(step) : firstSentenceOf(step.text);
 }
 
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {

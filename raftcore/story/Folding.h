@@ -21,6 +21,11 @@ Text briefTextOf(const StoryStep& step);
 
 /// Whether the first sentence of a folded step says that commands are sent and committed.
 bool tellsSendingAndCommit(const StoryStep& step);
+/// The first half of that sentence, for the time while the commands travel.
+Text sendingOf(const StoryStep& step);
+/// What is said of a step that has no picture of its own, and begins the text of the next one. If further steps come
+/// between, what it says about the cluster may no longer hold.
+Text mentionOf(const StoryStep& step, bool isAlone);
 
 /// Adds how things stand at the end, unless the last step has said all that matters.
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end);

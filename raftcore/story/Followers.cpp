@@ -108,7 +108,8 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
 void Followers::observeLeader(const Telling& telling) {
     const ServerState& state = telling.state();
     const std::uint16_t marks = telling.event.record.marks;
-    repairOf(state.id).isBehind = false;
+    if (telling.cluster.leader() == state.id)
+        repairOf(state.id).isBehind = false;
     if ((marks & (mark::kLeader | mark::kCommit)) != 0)
         compareWith(telling.cluster, state.id, (marks & mark::kLeader) == 0);
     for (const Because& because : telling.event.reasons) {
@@ -165,8 +166,7 @@ void Followers::checkCaughtUp(const Telling& telling) {
                             : QT_TRANSLATE_NOOP("text", "%1 has caught up: it got %2."),
               {telling.name(), commandNames(got)});
     if (!repair.gaveUp.empty())
-        addSentences(text,
-                     {QT_TRANSLATE_NOOP("text", "%1 gave up %2."), {telling.name(), commandNames(repair.gaveUp)}});
+        addSentences(text, {kGaveUp, {telling.name(), commandNames(repair.gaveUp)}});
     telling.tell(StoryKind::caughtUp, std::move(text), {telling.host->id()}, got);
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/Members.h"
 
+#include "raftcore/simulation/actions/Actions.h"
+
 #include <algorithm>
 #include <array>
 
@@ -39,7 +41,29 @@ bool isChangeRefusal(const Text& text) {
                        [&text](const auto& each) { return text.source == each.second; });
 }
 
+/// The voters that the event's action asks for; empty if it is another one.
+static ServerSet wantedVoters(const Telling& telling) {
+    ServerSet voters;
+    if (const auto* change = telling.event.action ? telling.event.action->as<action::ChangeConfiguration>() : nullptr) {
+        for (const ServerId id : change->voters)
+            voters.insert(id);
+    }
+    return voters;
+}
+
+/// Two lists of voters would leave the comparing to the reader.
+static void nameReplacement(const Telling& telling, const ServerSet& before) {
+    const ServerSet wanted = wantedVoters(telling);
+    if (StoryStep* step = wanted.without(before).size() == 1 ? telling.actionStep() : nullptr;
+        step && before.without(wanted).size() == 1 && telling.isSound)
+        step->text = {kReplacesVoter,
+                      {serverNames(wanted.without(before), telling.cluster),
+                       serverNames(before.without(wanted), telling.cluster)}};
+}
+
 void Members::observe(const Telling& telling) {
+    if (telling.event.action && telling.host && !telling.reason(Reason::changeRefused))
+        nameReplacement(telling, committed_.voters);
     if (telling.cluster.committed().lastIndex() > searched_)
         followCommits(telling);
     if (!telling.host || telling.host->isGuest())
@@ -97,7 +121,13 @@ void Members::tellAppended(const Telling& telling, const Configuration& next) {
         addSentences(text, QT_TRANSLATE_NOOP("text", "The change takes effect only when it is applied."));
     else if (isPredictable(cluster) && !mayCommitNewEntries(cluster, telling.host->id()))
         addSentences(text, shortfallOf(cluster, telling.host->id(), MessageKind::appendEntries));
-    telling.tell(StoryKind::configuration, std::move(text), serversWith(telling.host->id(), next.members()));
+    // An action that adds a learner, or names the same voters again, needs no sentence of its own.
+    if (StoryStep* action = telling.actionStep();
+        action && !learners.empty() && next.voters == committed_.voters && next.outgoing.empty() &&
+        (wantedVoters(telling) == committed_.voters || telling.event.action->is<action::AddServer>()))
+        action->text = std::move(text);
+    else
+        telling.tell(StoryKind::configuration, std::move(text), serversWith(telling.host->id(), next.members()));
 }
 
 void Members::followCommits(const Telling& telling) {
@@ -107,12 +137,16 @@ void Members::followCommits(const Telling& telling) {
         if (!next)
             continue;
         const Configuration before = std::exchange(committed_, *next);
-        if (next->outgoing.empty() && (next->voters != before.voters || !before.outgoing.empty()))
-            telling.tell(StoryKind::configuration,
-                         counted(next->voters.size(),
-                                 QT_TRANSLATE_NOOP("text", "The change is committed: %1 is the only voter."),
-                                 kChangeCommitted, {serverNames(next->voters, telling.cluster)}),
-                         serversWith(0, next->voters));
+        if (!next->outgoing.empty() || (next->voters == before.voters && before.outgoing.empty()))
+            continue;
+        Text text =
+            counted(next->voters.size(), QT_TRANSLATE_NOOP("text", "The change is committed: %1 is the only voter."),
+                    kChangeCommitted, {serverNames(next->voters, telling.cluster)});
+        if (const ServerSet gone = before.members().without(next->members()); !gone.empty())
+            addSentences(text,
+                         counted(gone.size(), QT_TRANSLATE_NOOP("text", "%1 is removed."),
+                                 QT_TRANSLATE_NOOP("text", "%1 are removed."), {serverNames(gone, telling.cluster)}));
+        telling.tell(StoryKind::configuration, std::move(text), serversWith(0, next->voters));
     }
     searched_ = log.lastIndex();
 }

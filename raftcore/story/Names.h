@@ -15,14 +15,13 @@ inline constexpr const char* kRestarts = QT_TRANSLATE_NOOP("text", "%1 restarts.
 inline constexpr const char* kKeepsMajority =
     QT_TRANSLATE_NOOP("text", "%1 still reaches a majority: %2 of %3 servers.");
 inline constexpr const char* kLacks = QT_TRANSLATE_NOOP("text", "%1 lacks %2.");
+inline constexpr const char* kGaveUp = QT_TRANSLATE_NOOP("text", "%1 gave up %2.");
 inline constexpr const char* kIsPaused = QT_TRANSLATE_NOOP("text", "%1 is paused.");
 inline constexpr const char* kTimerRunsOut = QT_TRANSLATE_NOOP("text", "The election timer of %1 runs out.");
 inline constexpr const char* kIsDropped = QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is dropped.");
 inline constexpr const char* kIsCutOneWay = QT_TRANSLATE_NOOP("text", "Messages from %1 no longer get to %2.");
 inline constexpr const char* kNewVoters = QT_TRANSLATE_NOOP("text", "The voters are to be %1.");
-inline constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
-inline constexpr const char* kHeldUnheard =
-    QT_TRANSLATE_NOOP("text", "A majority holds %2, but their answers do not reach %1. So it is not committed.");
+inline constexpr const char* kReplacesVoter = QT_TRANSLATE_NOOP("text", "%1 is to replace %2 as a voter.");
 inline constexpr const char* kLosesDisk = QT_TRANSLATE_NOOP("text", "%1 loses all that was on its disk.");
 inline constexpr const char* kTransfers = QT_TRANSLATE_NOOP("text", "%1 begins to transfer its leadership to %2.");
 inline constexpr const char* kHearsNoLeader =

@@ -69,90 +69,118 @@ static Text titleOfActions(const std::vector<Action>& actions) {
     return {};
 }
 
+namespace {
+
+/// Finds steps by their kind or their sentence.
+struct Search {
+    using Place = std::vector<StoryStep>::const_iterator;
+    const std::vector<StoryStep>& steps;
+
+    [[nodiscard]] Place first(StoryKind kind) const { return next(steps.begin(), kind); }
+    [[nodiscard]] Place next(Place from, StoryKind kind) const {
+        return std::find_if(from, steps.end(), [kind](const StoryStep& each) { return each.kind == kind; });
+    }
+    [[nodiscard]] Place saying(const char* sentence) const {
+        return std::find_if(steps.begin(), steps.end(),
+                            [sentence](const StoryStep& each) { return each.text.source == sentence; });
+    }
+    [[nodiscard]] bool follows(Place from, StoryKind kind) const { return next(from, kind) != steps.end(); }
+    [[nodiscard]] bool has(StoryKind kind) const { return follows(steps.begin(), kind); }
+    [[nodiscard]] bool says(const char* sentence) const { return saying(sentence) != steps.end(); }
+};
+
+} // namespace
+
 /// For a run in which the first leader stays.
-static Text titleOfOneTerm(const std::vector<StoryStep>& steps) {
-    const auto follows = [&steps](const char* sentence, StoryKind kind) {
-        const auto from = std::find_if(steps.begin(), steps.end(), [sentence](const StoryStep& each) {
-            return !sentence || each.text.source == sentence;
-        });
-        return std::any_of(from, steps.end(), [kind](const StoryStep& each) { return each.kind == kind; });
-    };
-    const auto has = [&](StoryKind kind) { return follows(nullptr, kind); };
-    if (has(StoryKind::stuck))
+static Text titleOfOneTerm(const Search& run) {
+    if (run.has(StoryKind::stuck))
         return QT_TRANSLATE_NOOP("text", "No commit without a majority");
-    if (has(StoryKind::noMajority))
+    if (run.has(StoryKind::noMajority))
         return QT_TRANSLATE_NOOP("text", "No election without a majority");
-    if (follows(story::kIsDropped, StoryKind::committed))
+    if (run.follows(run.saying(story::kIsDropped), StoryKind::committed))
         return QT_TRANSLATE_NOOP("text", "A lost message does not stop a commit");
-    if (has(StoryKind::caughtUp))
+    if (run.has(StoryKind::caughtUp))
         return QT_TRANSLATE_NOOP("text", "A follower falls behind, and catches up");
-    if (follows(story::kCrashes, StoryKind::committed))
+    if (run.follows(run.saying(story::kCrashes), StoryKind::committed))
         return QT_TRANSLATE_NOOP("text", "A majority is enough to commit");
     return {};
 }
 
+/// The rarer a thing is, the more likely the run was made for it. Empty if it has nothing rare.
+static Text titleOfRareThings(const Search& run, const std::vector<Action>& actions) {
+    if (run.says(story::kLosesDisk))
+        return QT_TRANSLATE_NOOP("text", "When a server loses its disk");
+    // Raft has kept its promises then. It is the client that has asked for less.
+    const auto isLocalRead = [](const Action& each) {
+        return each.is<action::Read>() && each.as<action::Read>()->mode == ReadMode::local;
+    };
+    if (const auto broken = run.first(StoryKind::violation); broken != run.steps.end() && broken != run.steps.begin() &&
+                                                             std::prev(broken)->kind == StoryKind::read &&
+                                                             std::any_of(actions.begin(), actions.end(), isLocalRead))
+        return QT_TRANSLATE_NOOP("text", "A local read can return an old value");
+    if (run.has(StoryKind::violation))
+        return {QT_TRANSLATE_NOOP("text", "A run that breaks %1"),
+                {run.first(StoryKind::violation)->text.arguments.front()}};
+    if (run.has(StoryKind::configuration))
+        return QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster");
+    if (run.says(story::kTransfers))
+        return QT_TRANSLATE_NOOP("text", "A leader hands over to another server");
+    if (Text title = titleOfActions(actions); !title.empty())
+        return title;
+    if (run.has(StoryKind::snapshot))
+        return run.follows(run.first(StoryKind::snapshot), StoryKind::caughtUp)
+                   ? QT_TRANSLATE_NOOP("text", "Catching up after a snapshot")
+                   : QT_TRANSLATE_NOOP("text", "Snapshots in Raft");
+    if (run.has(StoryKind::lost))
+        return QT_TRANSLATE_NOOP("text", "What is not committed can be lost");
+    return {};
+}
+
+/// With faults of two kinds, any one lesson would be only half of the run.
+static bool hasMixedFaults(const std::vector<Action>& actions) {
+    const auto isOfServer = [](const Action& each) { return each.is<action::Stop>(); };
+    const auto isOfNetwork = [](const Action& each) { return each.is<action::Cut, action::Partition>(); };
+    return std::any_of(actions.begin(), actions.end(), isOfServer) &&
+           std::any_of(actions.begin(), actions.end(), isOfNetwork);
+}
+
 Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& actions) {
-    const auto first = [&steps](StoryKind kind) {
-        return std::find_if(steps.begin(), steps.end(), [kind](const StoryStep& each) { return each.kind == kind; });
-    };
-    const auto follows = [&steps](auto from, StoryKind kind) {
-        return std::any_of(from, steps.end(), [kind](const StoryStep& each) { return each.kind == kind; });
-    };
-    const auto has = [&](StoryKind kind) { return follows(steps.begin(), kind); };
-    const auto saying = [&steps](const char* sentence) {
-        return std::find_if(steps.begin(), steps.end(),
-                            [sentence](const StoryStep& each) { return each.text.source == sentence; });
-    };
+    const Search run{steps};
+    if (Text title = titleOfRareThings(run, actions); !title.empty())
+        return title;
     const auto isRefusedForItsLog = [](const StoryStep& each) {
         return each.kind == StoryKind::noWinner && !each.commands.empty();
     };
     const auto isFault = [](const StoryStep& each) { return each.kind == StoryKind::action && !each.isMinor; };
-    const auto leading = std::min(first(StoryKind::leader), first(StoryKind::start));
+    const auto leading = std::min(run.first(StoryKind::leader), run.first(StoryKind::start));
     const auto fault = std::find_if(leading, steps.end(), isFault);
-    // The rarer a thing is, the more likely the run was made for it.
-    if (saying(story::kLosesDisk) != steps.end())
-        return QT_TRANSLATE_NOOP("text", "When a server loses its disk");
-    if (has(StoryKind::violation))
-        return {QT_TRANSLATE_NOOP("text", "A run that breaks %1"),
-                {first(StoryKind::violation)->text.arguments.front()}};
-    if (has(StoryKind::configuration))
-        return QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster");
-    if (saying(story::kTransfers) != steps.end())
-        return QT_TRANSLATE_NOOP("text", "A leader hands over to another server");
-    if (Text title = titleOfActions(actions); !title.empty())
-        return title;
-    if (has(StoryKind::snapshot))
-        return follows(first(StoryKind::snapshot), StoryKind::caughtUp)
-                   ? QT_TRANSLATE_NOOP("text", "Catching up after a snapshot")
-                   : QT_TRANSLATE_NOOP("text", "Snapshots in Raft");
-    if (has(StoryKind::lost))
-        return QT_TRANSLATE_NOOP("text", "What is not committed can be lost");
     // An election can fail by chance in any run. That is the subject only if somebody began it, or did nothing else.
     const auto isByHand = [](const StoryStep& each) { return each.text.source == story::kTimerRunsOut; };
     // A single timeout at the start only chooses the first leader.
     const bool isAboutVotes = fault == steps.end() || std::any_of(leading, steps.end(), isByHand) ||
                               std::count_if(steps.begin(), leading, isByHand) > 1;
-    if ((isAboutVotes || saying(story::kRestarts) != steps.end()) &&
-        std::any_of(steps.begin(), steps.end(), isRefusedForItsLog))
+    if ((isAboutVotes || run.says(story::kRestarts)) && std::any_of(steps.begin(), steps.end(), isRefusedForItsLog))
         return QT_TRANSLATE_NOOP("text", "A server with an old log is refused a vote");
-    if (isAboutVotes && saying(story::kVotesSplit) != steps.end())
+    if (isAboutVotes && run.says(story::kVotesSplit))
         return QT_TRANSLATE_NOOP("text", "A split vote");
-    const auto nextLeader =
-        std::find_if(fault, steps.end(), [](const StoryStep& each) { return each.kind == StoryKind::leader; });
+    const auto nextLeader = run.next(fault, StoryKind::leader);
+    const auto noMajority = run.first(StoryKind::noMajority);
     // After a crash, one read at the end only shows what has survived.
-    if (has(StoryKind::read) && (first(StoryKind::read) < nextLeader || saying(story::kCrashes) > nextLeader))
+    if (run.has(StoryKind::read) &&
+        (run.first(StoryKind::read) < nextLeader || run.saying(story::kCrashes) > nextLeader))
         return QT_TRANSLATE_NOOP("text", "Reading from a Raft cluster");
-    if (first(StoryKind::stuck) < nextLeader && first(StoryKind::noMajority) < nextLeader)
+    if (hasMixedFaults(actions))
+        return QT_TRANSLATE_NOOP("text", "Raft when servers and links fail");
+    if (run.first(StoryKind::stuck) < nextLeader && noMajority < nextLeader)
         return QT_TRANSLATE_NOOP("text", "Without a majority, no commit and no election");
-    if (has(StoryKind::noMajority) && follows(first(StoryKind::noMajority), StoryKind::stepsDown))
+    if (run.follows(noMajority, StoryKind::stepsDown))
         return QT_TRANSLATE_NOOP("text", "A higher term makes the leader step down");
     // Somebody had to bring a majority back.
-    if (first(StoryKind::noMajority) < nextLeader && nextLeader != steps.end() &&
-        std::any_of(first(StoryKind::noMajority), nextLeader, isFault))
+    if (noMajority < nextLeader && nextLeader != steps.end() && std::any_of(noMajority, nextLeader, isFault))
         return QT_TRANSLATE_NOOP("text", "No election without a majority");
     if (nextLeader != steps.end())
         return titleOfChange({leading, nextLeader});
-    return titleOfOneTerm(steps);
+    return titleOfOneTerm(run);
 }
 
 } // namespace raft

@@ -90,6 +90,13 @@ std::string Text::english() const {
     return in([](const std::string& text) { return text; });
 }
 
+/// The word that stands for a subject: a name, a list such as "S4 and S5", or a count such as "9 servers".
+static const char* pronounFor(const std::string& subject) {
+    const bool isCount = subject.find(asWords(" servers")) != std::string::npos;
+    return isCount || subject.find(asWords(" and ")) != std::string::npos ? QT_TRANSLATE_NOOP("text", "They")
+                                                                          : QT_TRANSLATE_NOOP("text", "It");
+}
+
 std::string Text::in(const Wording& wording) const {
     constexpr std::string_view kSubject = "%1 ";
     const auto filled = [&](const std::string& words, std::vector<std::string> values) {
@@ -119,7 +126,7 @@ std::string Text::in(const Wording& wording) const {
         if (isSame)
             words.erase(0, kSubject.size());
         if (isSame && withoutFullStop(out) != out)
-            words = sideBySide(wording(QT_TRANSLATE_NOOP("text", "It")), words);
+            words = sideBySide(wording(pronounFor(own)), words);
         out = sideBySide(std::move(out), filled(words, each.arguments));
     }
     return out;

@@ -151,7 +151,9 @@ void BoardView::moveTo(int row, int column) {
 }
 
 void BoardView::choose(const scene::Id& id) {
-    if (id.server != 0)
+    if (id.server != 0 && id.subject == Subject::folded)
+        moveTo(static_cast<int>(id.server) - 1, 0);
+    else if (id.server != 0)
         moveTo(static_cast<int>(id.server) - 1,
                id.subject == Subject::entry ? static_cast<int>(id.number - board_.table.notes.firstIndex) : -1);
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/ExportSource.h"
 
+#include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/actions/ClientActions.h"
+#include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/story/StoryBook.h"
 #include "widgets/page/RunView.h"
 #include "widgets/paint/PictureFont.h"
@@ -66,7 +68,16 @@ static bool outgrowsRing(const raft::Cluster& end) {
     constexpr raft::Index kLongestRow = 16;
     const raft::Index longest = widthOfLogs(end);
     return end.clients().empty() && end.hosts().size() <= kMostRows && longest <= kLongestRow &&
-           longest > (end.hosts().size() <= 3 ? 4U : 3U);
+           longest > (end.hosts().size() <= 3 ? 3U : 2U);
+}
+
+std::vector<raft::ServerId> sidesTogether(const raft::Cluster& cluster) {
+    std::vector<raft::ServerId> order;
+    raft::Sides sides = raft::sidesOf(cluster.network(), cluster.servers());
+    std::ranges::sort(sides);
+    for (std::size_t side = 0; sides.size() > 1 && side < sides.size(); ++side)
+        order.insert(order.end(), sides[side].begin(), sides[side].end());
+    return order;
 }
 
 raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
@@ -145,6 +156,10 @@ void ExportSource::takeView() {
     layout_ = settings_.layout.value_or(wantsTable  ? scene::Layout::ring
                                         : wantsRows ? scene::Layout::rows
                                                     : view.layout);
+    for (const raft::PlacedAction& placed : timeline_.history().actions()) {
+        if (wantsRows && rowOrder_.empty() && placed.action.is<raft::action::Partition>() && placed.event < to_)
+            rowOrder_ = sidesTogether(timeline_.history().stateAfter(placed.event + 1));
+    }
     pace_.setSpeed(settings_.speed.value_or(view.speed.value_or(scene::kOpeningSpeed)));
     speed_ = pace_.speed();
 }
@@ -284,6 +299,7 @@ scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usu
     scene::SheetLook look = lookOf(settings_, pixels, usual);
     look.options.places = places_;
     look.options.layout = layout_;
+    look.options.rowOrder = rowOrder_;
     look.options.showKeys = isAboutReads();
     return look;
 }

@@ -24,6 +24,8 @@ tl::unexpected<raft::Error> noStepIsTicked();
 
 /// The room that the longest log needs for its commands, counted in entries as short as "x=1".
 raft::Index widthOfLogs(const raft::Cluster& cluster);
+/// The servers side by side of a partition, so that no side is drawn in two pieces. Empty if there is none.
+std::vector<raft::ServerId> sidesTogether(const raft::Cluster& cluster);
 
 /// A line in the list of an export's steps: a caption, or a step of the story.
 struct ExportedStep {
@@ -143,6 +145,7 @@ private:
     scene::SheetMaker maker_;
     std::map<raft::ServerId, scene::Point> places_;
     scene::Layout layout_ = scene::Layout::ring;
+    std::vector<raft::ServerId> rowOrder_;
     /// The exact requested times, keyed by the number of events before them; only times later than the last of those
     /// events.
     std::map<raft::EventIndex, raft::Time> exact_;

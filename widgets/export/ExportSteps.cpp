@@ -3,6 +3,7 @@
 
 #include "raftcore/story/Folding.h"
 #include "raftcore/story/StoryBook.h"
+#include "raftcore/values/Typesetting.h"
 #include "widgets/scene/frame/Highlights.h"
 #include "widgets/text/Catalogue.h"
 
@@ -88,29 +89,32 @@ void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, cons
 
 /// Actions and new leaders must not vanish between two pictures. So a step begins with those before it that had no
 /// room, unless the author has decided about them.
-void addMissingActions(ExportSource& source, raft::BranchId branch, const Story& story, ExportedSteps& steps) {
+void addMissingActions(ExportSource& source, raft::BranchId branch, const Story& story, StepsFor use,
+                       ExportedSteps& steps) {
     using Kind = raft::StoryKind;
     constexpr std::size_t kMostMissing = 3;
-    std::vector<raft::Text> missing;
+    std::vector<const raft::StoryStep*> missing;
     bool hasBegun = false;
     for (const raft::StoryStep& step : story) {
         ExportedStep& listed =
             *std::ranges::find(steps, raft::Moment{branch, step.event + 1, 0}, &ExportedStep::moment);
         const std::optional<bool> tick = source.tickAt(listed.moment);
         if (!tick.value_or(listed.isProposed)) {
-            const bool isCommand = step.kind == Kind::command || raft::tellsSendingAndCommit(step);
+            const bool isCommand = step.kind == Kind::command || raft::tellsSendingAndCommit(step) ||
+                                   (step.kind == Kind::committed && missing.size() < kMostMissing);
             if (!tick && (step.kind == Kind::action || ((isCommand || step.kind == Kind::leader) && hasBegun)))
-                missing.push_back(step.kind == Kind::leader || (step.kind == Kind::action && step.servers.size() == 2)
-                                      ? raft::briefTextOf(step)
-                                      : raft::firstSentenceOf(step.text));
+                missing.push_back(&step);
             continue;
         }
-        if (!listed.isCaption && !missing.empty() && missing.size() <= kMostMissing) {
+        // Whoever rewords a step among the slides does not see what its panel has to say besides.
+        if ((!listed.isCaption || use == StepsFor::figure) && !missing.empty() && missing.size() <= kMostMissing) {
             raft::Text text;
-            for (raft::Text& each : missing)
-                raft::addSentences(text, std::move(each));
-            raft::addSentences(text, raft::briefTextOf(step));
-            listed.text = listed.brief = pictureWords().say(text);
+            for (const raft::StoryStep* each : missing)
+                raft::addSentences(text, raft::mentionOf(*each, missing.size() == 1));
+            if (!listed.isCaption)
+                raft::addSentences(text, raft::briefTextOf(step));
+            const std::string said = pictureWords().say(text);
+            listed.text = listed.brief = listed.isCaption ? raft::sideBySide(said, listed.text) : said;
             listed.sending.clear();
         }
         missing.clear();
@@ -148,11 +152,11 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
         }
         listed->isOfStory = proposes || !listed->isCaption;
         if (listed->isOfStory && raft::tellsSendingAndCommit(step))
-            listed->sending = listed->isCaption ? listed->text : pictureWords().say(raft::firstSentenceOf(step.text));
+            listed->sending = listed->isCaption ? listed->text : pictureWords().say(raft::sendingOf(step));
         listed->isTurn = proposes && step.event == turn;
     }
     if (proposes)
-        addMissingActions(source, branch, story, steps);
+        addMissingActions(source, branch, story, use, steps);
     std::ranges::stable_sort(steps, {}, [](const ExportedStep& each) { return each.moment.events; });
 }
 

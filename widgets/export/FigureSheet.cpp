@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/FigureSheet.h"
 
-#include "raftcore/simulation/Parting.h"
 #include "widgets/export/ExportSteps.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/scene/panels/Legend.h"
@@ -77,16 +76,12 @@ static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings
     }
 }
 
-/// The servers side by side of the first partition, so that no side is drawn in two pieces. Empty if there is none.
+/// By the first partition that a step shows.
 static std::vector<raft::ServerId> rowOrderOf(ExportSource& source, const ExportedSteps& steps) {
     std::vector<raft::ServerId> order;
     for (auto step = steps.begin(); step != steps.end() && order.empty(); ++step) {
         source.go(step->moment);
-        const raft::Cluster& cluster = source.timeline().present();
-        raft::Sides sides = raft::sidesOf(cluster.network(), cluster.servers());
-        std::ranges::sort(sides);
-        for (std::size_t side = 0; sides.size() > 1 && side < sides.size(); ++side)
-            order.insert(order.end(), sides[side].begin(), sides[side].end());
+        order = sidesTogether(source.timeline().present());
     }
     return order;
 }

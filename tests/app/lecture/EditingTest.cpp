@@ -268,6 +268,62 @@ TEST_F(EditingLectures, ACaptionFollowsItsEventIntoACorrectedRun) {
     EXPECT_FALSE(lecture().at(1).hasProblem());
 }
 
+TEST_F(EditingLectures, AnActionThatACorrectedBoardRulesOutIsNamed) {
+    addBoard();
+    ASSERT_TRUE(session().act(raft::action::Stop{3}));
+    ASSERT_TRUE(session().act(raft::action::Stop{2}));
+    typeInto("stepCaption", "Two are down.");
+
+    press("editLogs");
+    writeLogs({{5}, {5}});
+
+    const QString hint = find<QLabel>("stepHint")->text();
+    EXPECT_TRUE(hint.contains("was left out: S3 crashes. Are its")) << hint.toStdString();
+}
+
+TEST_F(EditingLectures, TheRepairOfABoardShowsNextIndex) {
+    chooseFromBar("File", {"New lecture"});
+    activate();
+    chooseToAdd({"Logs from the board…"});
+    write({{{{3}, {3, 3, 4}, {3, 3, 5, 6}}, {.firstIndex = 10, .leader = 3}}});
+    typeInto("stepCaption", "What does S3 send?");
+    saveAndReopen();
+    talk().show(1);
+
+    stage().grab();
+    int values = 0;
+    for (const scene::Layer& layer : stage().picture().layers) {
+        for (const scene::Primitive& each : layer.primitives) {
+            const auto* text = std::get_if<scene::Text>(&each.shape);
+            values += text && text->text == "nextIndex 13" ? 1 : 0;
+        }
+    }
+    EXPECT_EQ(values, 2) << "S3 has appended entry 13 after its election";
+}
+
+TEST_F(EditingLectures, AServerThatWasOnlyActedOnIsNoHighlight) {
+    addBoard();
+    window().view().select(scene::serverId(1));
+    ASSERT_TRUE(session().act(raft::action::Timeout{1}));
+
+    typeInto("stepCaption", "An election.");
+
+    EXPECT_TRUE(lecture().at(talk().position()).part().steps.back().highlights.empty());
+}
+
+TEST_F(EditingLectures, OneEventFurtherFromATextSlideIsTheNextScreen) {
+    openText(kTwoNotes);
+    present();
+    const int position = talk().position();
+    ASSERT_TRUE(talk().slide());
+    const std::string title = talk().slide()->title();
+
+    QTest::keyClick(&projector().stage(), Qt::Key_Right, Qt::ShiftModifier);
+
+    EXPECT_TRUE(talk().screen());
+    EXPECT_TRUE(talk().position() != position || !talk().slide() || talk().slide()->title() != title);
+}
+
 TEST_F(EditingLectures, WorkFromBeforeACrashIsMergedWithTheChangedFile) {
     openText(kTwoNotes);
     typeInto("exampleTitle", "Elections");

@@ -11,6 +11,13 @@
 
 namespace raft {
 
+TEST(Texts, ASubjectOfSeveralNamesGoesOnAsThey) {
+    const std::string both = "S4" + asWords(" and ") + "S5";
+    Text text("%1 restart.", {both});
+    addSentences(text, {"%1 have caught up.", {both}});
+    EXPECT_EQ(text.english(), "S4 and S5 restart. They have caught up.");
+}
+
 namespace {
 
 TEST(Text, PutsArgumentsInTheirPlacesInAnyOrderAndAnyNumber) {

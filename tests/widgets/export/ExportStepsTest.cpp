@@ -138,10 +138,12 @@ TEST_F(StepsOfExports, AnElectionAndACommandMoveUnderTheirOwnTexts) {
         if (leader == 2 && then.server(4).persistent.currentTerm > 1)
             duringElection.insert(text);
         if (leader > 2 && then.server(leader).persistent.log.lastIndex() > then.server(leader).commitIndex)
-            duringCommand.insert(text.substr(0, text.find(" to ")));
+            duringCommand.insert(text);
     }
     EXPECT_EQ(duringElection, std::set<std::string>{"An election begins."});
-    EXPECT_EQ(duringCommand, std::set<std::string>{"A client sends x=3"});
+    const std::string leader = raft::number(source_->timeline().history().end().leader());
+    EXPECT_EQ(duringCommand, std::set<std::string>{"A client sends x=3 to S" + leader + "."})
+        << "it is not committed yet";
     EXPECT_FALSE(has(textsOfGif(), "An election begins")) << "it is no step of the list";
 }
 
@@ -306,6 +308,91 @@ TEST_F(StepsOfExports, TheTitleNamesWhatWasDoneAndNoElectionThatFailedByChance) 
                  .value());
         EXPECT_TRUE(source_->title().starts_with("Without a majority") || has(texts(), "is lost")) << source_->title();
     }
+}
+
+TEST_F(StepsOfExports, ASlowDiskIsNamedWhenACommitWaitsForIt) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3}, "actions": [
+            {"do": "timeout", "server": 3}, {"at": 100, "do": "disk", "server": 1, "state": "slow"},
+            {"at": 120, "do": "submit", "server": 3, "command": "set x 1"}, {"at": 500, "do": "stop", "server": 2},
+            {"at": 520, "do": "submit", "server": 3, "command": "set x 2"}, {"at": 900, "do": "restart", "server": 2}]})")
+             .value());
+
+    EXPECT_TRUE(stepWith("x=1 is committed").text.ends_with("without waiting for S1.")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(stepWith("x=2 is committed").text.ends_with("needed the slow disk of S1."));
+}
+
+TEST_F(StepsOfExports, APausedLeaderHearsALateRequestAndCatchesUp) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3}, "actions": [
+            {"do": "timeout", "server": 3}, {"at": 100, "do": "pause", "server": 3},
+            {"at": 900, "do": "submit", "server": "leader", "command": "set x 1"}, {"at": 1000, "do": "resume", "server": 3},
+            {"at": 1200, "do": "expect", "server": 3, "commitIndex": 1}]})")
+             .value());
+
+    EXPECT_TRUE(has(texts(StepsFor::figure), "from a late request for its vote")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(texts(StepsFor::figure).back().ends_with("caught up: it got x=1."));
+}
+
+TEST_F(StepsOfExports, TheLastMessageOfACrashedLeaderIsNeitherAStepNorDrawnAsLost) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 5}, "actions": [
+            {"do": "timeout", "server": 3}, {"at": 100, "do": "stop", "server": 4}, {"do": "stop", "server": 5},
+            {"do": "submit", "server": 3, "command": "set x 1"}, {"at": 200, "do": "heartbeat", "server": 3},
+            {"do": "stop", "server": 3}, {"do": "restart", "server": 4}, {"do": "restart", "server": 5},
+            {"do": "timeout", "server": 5}], "ends": {"main": 120}})")
+             .value());
+
+    EXPECT_FALSE(has(texts(), "whose term is over"));
+    EXPECT_EQ(std::ranges::count(arrowsOfStep("S3 crashes"), true, &scene::FigureArrow::isLost), 0);
+    const auto isDenial = [](const scene::FigureArrow& each) { return each.message.message->isDenial(); };
+    EXPECT_EQ(std::ranges::count_if(arrowsOfStep("gets no vote from S1 and S2"), isDenial), 2);
+}
+
+TEST_F(StepsOfExports, AChangeOfMembersIsToldByWhatChanges) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3}, "actions": [
+            {"do": "timeout", "server": 3}, {"do": "setOptions", "jointConsensus": true},
+            {"at": 100, "do": "submit", "server": 3, "command": "set x 1"},
+            {"at": 200, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"},
+            {"at": 400, "do": "changeConfiguration", "voters": [1, 3, 4], "method": "joint"}]})")
+             .value());
+
+    EXPECT_FALSE(has(texts(), "The voters are to be")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S4 joins as a learner"));
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S4 is to replace S2"));
+}
+
+TEST_F(StepsOfExports, APanelOfSeveralActionsSaysNothingThatIsOver) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 5}, "actions": [
+            {"do": "timeout", "server": 3}, {"at": 100, "do": "submit", "server": 3, "command": "set lock podA"},
+            {"at": 200, "do": "stop", "server": 4}, {"do": "stop", "server": 5},
+            {"at": 220, "do": "submit", "server": 3, "command": "set lock podB"}, {"at": 300, "do": "pause", "server": 1},
+            {"at": 320, "do": "submit", "server": 3, "command": "set lock podC"}, {"at": 400, "do": "resume", "server": 1},
+            {"at": 600, "do": "restart", "server": 4}, {"do": "restart", "server": 5}], "ends": {"main": 220}})")
+             .value());
+
+    for (const std::string& text : texts(StepsFor::figure)) {
+        EXPECT_FALSE(has({text}, "still reaches a majority") && has({text}, "S1 is paused")) << text;
+        EXPECT_FALSE(has({text}, "They lack") && has({text}, "have caught up")) << text;
+    }
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S4 and S5 crash"));
+}
+
+TEST_F(StepsOfExports, SlidesOfWideEntriesAreInRowsWithTheSidesTogether) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3}, "actions": [
+            {"do": "timeout", "server": 3}, {"at": 100, "do": "submit", "server": 3, "command": "set seats 40"},
+            {"at": 200, "do": "partition", "groups": [[2]]}, {"do": "submit", "server": 3, "command": "set seats 39"}],
+            "ends": {"main": 50}})")
+             .value());
+    const scene::SheetLook look = source_->look({960, 540}, {scene::Part::stage});
+
+    EXPECT_TRUE(look.options.hasRows());
+    EXPECT_EQ(look.options.rowOrder, (std::vector<raft::ServerId>{1, 3, 2}));
+}
+
+TEST_F(StepsOfExports, FaultsOfTwoKindsGetATitleThatNamesBoth) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 5}, "actions": [
+            {"do": "timeout", "server": 3}, {"at": 100, "do": "stop", "server": 1},
+            {"at": 200, "do": "partition", "groups": [[3]]}, {"at": 900, "do": "healAll"}]})")
+             .value());
+    EXPECT_EQ(source_->title(), "Raft when servers and links fail");
 }
 
 TEST_F(StepsOfExports, AStillShowsWhatAClientIsTold) {

@@ -168,6 +168,23 @@ static void addEarlierDrops(const raft::Event& last, EventBook& book, std::vecto
     }
 }
 
+/// An election that fails is explained by who has voted for whom. A single candidate also has all its denials.
+static void addEarlierVotes(const raft::Message& last, const raft::Cluster& cluster, const raft::BranchHistory& history,
+                            EventBook& book, std::vector<FigureArrow>& arrows) {
+    const bool hasRival = std::any_of(cluster.hosts().begin(), cluster.hosts().end(), [&last](const raft::Host& host) {
+        return host.id() != last.to && host.server.state().role == raft::Role::candidate;
+    });
+    const raft::EventIndex events = cluster.eventCount();
+    for (raft::EventIndex back = 2; back <= std::min(events, kFarthest); ++back) {
+        if (history.record(events - back).kind != raft::EventKind::deliver)
+            continue;
+        const std::optional<raft::InFlight>& reply = book.at(events - back).event.message;
+        if (reply && reply->message->kind() == last.kind() && reply->message->term == last.term &&
+            (!reply->message->isDenial() || (reply->message->to == last.to && !hasRival)))
+            arrows.push_back({*reply});
+    }
+}
+
 std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& cluster) const {
     constexpr std::uint16_t kMajority = raft::mark::kLeader | raft::mark::kCommit;
     const raft::BranchHistory& history = timeline_.history();
@@ -187,12 +204,24 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     const bool isFault = (last.record.marks & (raft::mark::kStop | raft::mark::kCut)) != 0;
     for (const raft::InFlight& flight : cluster.inFlight()) {
         const raft::Message& message = *flight.message;
-        if (isFault && !isBeat(message) && message.kind() != raft::MessageKind::appendEntriesReply &&
+        // That an earlier crash has stopped the receiver is no news, and it may be back in time.
+        const raft::Host* receiver = cluster.findHost(message.to);
+        const bool isToStopped = receiver && receiver->stopped && message.to != last.record.server;
+        if (isFault && !isToStopped && !isBeat(message) && message.kind() != raft::MessageKind::appendEntriesReply &&
             (last.record.server == message.from || arrowUnderWay(flight, cluster).isLost))
             arrows.push_back(arrowUnderWay(flight, cluster));
     }
     if (isRoutine || !last.message)
         return arrows;
+    // The reply that makes a leader go on with a change of members is about something else.
+    if (const auto appends =
+            [](const raft::Because& each) { return each.reason == raft::Reason::configurationAppended; };
+        (last.record.marks & raft::mark::kCommit) == 0 && last.message->message->isReply() &&
+        std::any_of(last.reasons.begin(), last.reasons.end(), appends)) {
+        for (const raft::InFlight& flight : last.sent)
+            arrows.push_back(arrowUnderWay(flight, cluster));
+        return arrows;
+    }
     arrows.push_back({*last.message, last.loss != raft::LossReason::none});
     addEarlierDrops(last, book_, arrows);
     // The reply that completes a majority stands for all that belong to it.
@@ -213,16 +242,8 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
         if (!stored || (stored->success && stored->matchIndex >= cluster.server(deciding.to).commitIndex))
             arrows.push_back({*reply});
     }
-    // An election that fails is explained by who has voted for whom.
-    const bool isRefusedVote = !hasMajority && deciding.kind() == raft::MessageKind::requestVoteReply;
-    for (raft::EventIndex back = 2; isRefusedVote && back <= std::min(events, kFarthest); ++back) {
-        if (history.record(events - back).kind != raft::EventKind::deliver)
-            continue;
-        const std::optional<raft::InFlight>& reply = book_.at(events - back).event.message;
-        if (reply && reply->message->kind() == deciding.kind() && reply->message->term == deciding.term &&
-            !reply->message->isDenial())
-            arrows.push_back({*reply});
-    }
+    if (!hasMajority && deciding.kind() == raft::MessageKind::requestVoteReply)
+        addEarlierVotes(deciding, cluster, history, book_, arrows);
     return arrows;
 }
 

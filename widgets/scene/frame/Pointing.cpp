@@ -101,8 +101,12 @@ LessonView stepView(const raft::LessonPart& part, const raft::PlayedPart& played
 LessonView screenView(const raft::Screens& screens, const raft::Screen& screen, const raft::Cluster& cluster) {
     if (!screen.hasStep())
         return {};
-    return stepView(screens.played->lesson.parts.front(), screens.played->parts.front(), screen.step,
-                    screen.kind == raft::Screen::Kind::question, cluster);
+    LessonView view = stepView(screens.played->lesson.parts.front(), screens.played->parts.front(), screen.step,
+                               screen.kind == raft::Screen::Kind::question, cluster);
+    // It could be the answer.
+    view.details.nextIndex =
+        view.details.nextIndex || (screens.isAboutRepair && !view.isAsking && view.details.indexes() == 0);
+    return view;
 }
 
 LessonView lessonView(const raft::GuidedRun& lesson, const raft::Cluster& cluster) {

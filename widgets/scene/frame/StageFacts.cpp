@@ -80,6 +80,20 @@ std::string keysOf(const raft::Store& store) {
     return text.empty() ? "–" : count > kMost ? text + ", …" : text;
 }
 
+/// A server applies in an event of its own, at the time of the commit. A recording stops between the two, and would
+/// show the old value under a text about the new one.
+raft::Store shownStore(const raft::Host& host, const Frame& frame) {
+    raft::Store store = host.store;
+    const raft::ServerState& state = host.server.state();
+    const bool isDue = frame.options.isRecording && !host.paused && host.apply.time <= frame.cluster.now();
+    for (raft::Index index = state.lastApplied + 1;
+         isDue && index <= state.commitIndex && state.persistent.log.has(index); ++index) {
+        if (const raft::Command* command = state.persistent.log.at(index).command())
+            store.apply(*command, index);
+    }
+    return store;
+}
+
 void readBlockades(const raft::Network& network, ServerFact& fact) {
     for (const raft::Blockade& blockade : network.blockades()) {
         const bool isOut = blockade.from == fact.id && blockade.to == 0;
@@ -122,7 +136,7 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     fact.clockSpeed = host.clock.speed();
     fact.disk = {host.diskState == raft::DiskState::full, slowWrite(frame.cluster, host)};
     if ((frame.options.showKeys || frame.options.lesson.showsValues) && !host.stopped)
-        fact.keys = keysOf(host.store);
+        fact.keys = keysOf(shownStore(host, frame));
     else if (frame.options.showsData && !frame.options.hasRows() && !frame.options.hasRoles())
         fact.data = latestValueOf(host);
     fact.differs = frame.differing.contains(host.id());
@@ -387,8 +401,8 @@ EntryFact entryFact(const raft::Cluster& cluster, raft::Index index, const raft:
         }
         return true;
     };
-    fact.isOld = fact.isConfiguration && !fact.isJoint && !entry.configuration()->learners.empty() &&
-                 std::any_of(cluster.hosts().begin(), cluster.hosts().end(), hasSameVoters);
+    fact.addsLearner = fact.isConfiguration && !fact.isJoint && !entry.configuration()->learners.empty() &&
+                       std::any_of(cluster.hosts().begin(), cluster.hosts().end(), hasSameVoters);
     return fact;
 }
 

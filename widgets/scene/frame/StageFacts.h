@@ -36,7 +36,7 @@ struct EntryFact {
     bool isConfiguration = false;
     bool isJoint = false;
     /// Whether it is a configuration with learners that leaves the voters as they were.
-    bool isOld = false;
+    bool addsLearner = false;
 
     friend bool operator==(const EntryFact&, const EntryFact&) = default;
 };

@@ -72,7 +72,7 @@ std::string_view cellWords(const EntryFact& entry, std::string_view command) {
         return command;
     if (entry.isJoint)
         return "old+new";
-    return entry.isOld ? "old" : "new";
+    return entry.addsLearner ? "learner" : "new";
 }
 
 double cellWidth(raft::Term term, std::string_view words, double height, CellFonts fonts, const TextMeasure& measure) {
@@ -145,8 +145,9 @@ void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::st
     const Color ink = isFilled ? theme.term(entry.term).ink : theme.ink;
     drawState(sketch, cell, entry);
     std::string_view words = cellWords(entry, command);
-    if (entry.isJoint && cellWidth(entry.term, words, cell.height, fonts, sketch.measure()) > cell.width + 1)
-        words = "joint";
+    if ((entry.isJoint || entry.addsLearner) &&
+        cellWidth(entry.term, words, cell.height, fonts, sketch.measure()) > cell.width + 1)
+        words = entry.isJoint ? "joint" : "learn";
     writeCell(sketch, cell, entry.term, words, fonts, ink);
     if (entry.isConfiguration)
         drawConfigurationSign(sketch, cell, entry.isJoint);

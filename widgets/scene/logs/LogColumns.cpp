@@ -74,9 +74,10 @@ public:
         block_ = measure.width("1–" + std::to_string(geometry.columns), {text, Weight::semiBold}) + text + 6;
     }
 
-    [[nodiscard]] LogWidths widths() const {
-        const double after = kAfterColumns * geometry_.texts.unit + 1;
-        const auto columns = static_cast<double>(std::max(geometry_.columns, kept_.entries));
+    [[nodiscard]] LogWidths widths(raft::Index folded) const {
+        const double after = kAfterColumns * geometry_.texts.unit + 1 + (folded > 0 ? block_ : 0);
+        const raft::Index all = std::max(geometry_.columns, kept_.entries);
+        const auto columns = static_cast<double>(all - std::min(all, folded));
         // If nobody knows how long the logs will be, room is made for several entries at a time.
         constexpr double kAtOnce = 6;
         const double foreseen = kept_.servers > 0 ? 0 : std::max(1.0, std::ceil(columns / kAtOnce)) * kAtOnce * usual_;
@@ -182,11 +183,6 @@ double widestCell(const raft::Log& log, raft::Index entries, const LogGeometry& 
     return widest;
 }
 
-LogWidths logWidths(LogGeometry geometry, const ShownLogs& logs, const Frame& frame, const TextMeasure& measure) {
-    countColumns(geometry, logs, frame);
-    return ColumnFitter(geometry, logs, frame.options.room, measure).widths();
-}
-
 /// A class does not need to see the entries that only fill the logs up to the first index of a board.
 static raft::Index foldedForClass(const Frame& frame) {
     const StageRoom& kept = frame.options.room;
@@ -197,6 +193,13 @@ static raft::Index foldedForClass(const Frame& frame) {
     for (const Id& id : frame.options.lesson.pointedAt)
         fillers = id.subject == Subject::entry ? std::min(fillers, id.number - 1) : fillers;
     return fillers;
+}
+
+LogWidths logWidths(LogGeometry geometry, const ShownLogs& logs, const Frame& frame, const TextMeasure& measure) {
+    countColumns(geometry, logs, frame);
+    const StageRoom& kept = frame.options.room;
+    const raft::Index folded = kept.servers > 0 && frame.options.presentation ? kept.fillers : foldedForClass(frame);
+    return ColumnFitter(geometry, logs, kept, measure).widths(folded);
 }
 
 void fitColumns(LogGeometry& geometry, const ShownLogs& logs, const Frame& frame, const TextMeasure& measure) {

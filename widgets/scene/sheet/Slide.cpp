@@ -131,7 +131,7 @@ void SlideSurvey::addTexts(const raft::Screens& screens) {
             continue;
         needs_.texts.push_back(screenText(screens, each, words_));
         const Details details = each.hasStep() ? detailsOf(screens.stepOf(each)) : detailsIn(each.caption);
-        needs_.room.indexes = std::max(needs_.room.indexes, details.indexes());
+        needs_.room.indexes = std::max({needs_.room.indexes, details.indexes(), screens.isAboutRepair ? 1 : 0});
     }
 }
 

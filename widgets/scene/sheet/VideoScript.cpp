@@ -436,7 +436,7 @@ private:
             const double after = endsEarly(i) ? 0 : share * beat.moves;
             if (beat.isLeadIn)
                 beat.still = staysAfter(i) ? 0 : std::max(0.0, reading - (endsEarly(i) ? 0 : beat.moves));
-            else if (i > 0 && beats_[i - 1].isLeadIn && beat.text.main.starts_with(beats_[i - 1].text.main))
+            else if (i > 0 && beats_[i - 1].isLeadIn && beats_[i - 1].text.main == beat.sending)
                 beat.still = times * std::max(kLongStill, reading - beats_[i - 1].still - beats_[i - 1].moves - after);
             else
                 beat.still = times * std::max(std::min(reading, kStill), reading - after);

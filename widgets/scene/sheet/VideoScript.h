@@ -22,7 +22,7 @@ struct ScriptStep {
     SheetText text{};
     /// Where there is no time for all texts, the one with the lowest number goes first. 0 for those that always stay.
     std::size_t rank = 0;
-    /// The part of the text that tells of commands from their sending to their commit. It is shown while they travel.
+    /// If the text tells of commands from their sending to their commit: what is shown while they travel.
     std::string sending{};
     /// A shorter text, for where time is short; empty if there is none.
     std::string brief{};

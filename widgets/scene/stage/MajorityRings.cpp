@@ -235,9 +235,13 @@ void drawLines(Sketch& sketch, const std::vector<std::string>& lines, const Ring
     }
 }
 
+std::size_t agreeingIn(const std::vector<VoteFact>& majority) {
+    return static_cast<std::size_t>(std::count_if(majority.begin(), majority.end(),
+                                                  [](const VoteFact& each) { return each.answer == Answer::granted; }));
+}
+
 raft::Text countText(const std::vector<VoteFact>& majority, bool isCounting, bool isOld) {
-    const auto agreeing = static_cast<std::size_t>(std::count_if(
-        majority.begin(), majority.end(), [](const VoteFact& each) { return each.answer == Answer::granted; }));
+    const std::size_t agreeing = agreeingIn(majority);
     const std::string all = std::to_string(majority.size());
     if (!isCounting)
         return isOld ? raft::Text(QT_TRANSLATE_NOOP("text", "old voters: %1"), {all})
@@ -270,6 +274,16 @@ std::vector<std::string> majorityLines(const StageFacts& facts, const Words& wor
     lines.push_back(words.say(countText(joint.old, isCounting, true)));
     lines.push_back(words.say(countText(joint.next, isCounting, false)));
     return lines;
+}
+
+std::string majoritySentence(const StageFacts& facts, const Words& words) {
+    if (!facts.joint || facts.joint->counted != Counted::entry)
+        return {};
+    const JointFact& joint = *facts.joint;
+    return words.say(
+        {QT_TRANSLATE_NOOP("text", "Entry %1 is confirmed by %2 of %3 old voters, and %4 of %5 new."),
+         {std::to_string(joint.index), std::to_string(agreeingIn(joint.old)), std::to_string(joint.old.size()),
+          std::to_string(agreeingIn(joint.next)), std::to_string(joint.next.size())}});
 }
 
 std::optional<RingsPlace> majorityRingsPlace(const StageFacts& facts, const StageLayout& layout,

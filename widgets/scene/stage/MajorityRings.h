@@ -27,6 +27,8 @@ struct RingsPlace {
 
 /// The lines beside the rings: what is being counted, and how far each majority has got.
 std::vector<std::string> majorityLines(const StageFacts& facts, const Words& words);
+/// The same about an entry as a sentence; empty if something else is counted.
+std::string majoritySentence(const StageFacts& facts, const Words& words);
 
 /// The free place closest to the middle, with the largest rings that fit. Nothing if the configuration is not joint, or
 /// if there is no room.

@@ -101,14 +101,21 @@ private:
         }
         if (committed > 0)
             drawBracket(committed);
-        else if (geometry_.columns > 0 && !logs_.isBoard() && !frame_.cluster.hasGuests())
+        else if (geometry_.columns > 0 && !logs_.isBoard() && !frame_.cluster.hasGuests() && !hasGivenEntries())
             drawNothingCommitted();
         if (frame_.isStepping)
             drawKey();
     }
 
-    /// Otherwise an entry that every server holds is taken for a committed one. Of the time before a run that starts
-    /// with logs, nothing is known.
+    /// Whether the run has started with logs from a table. Their entries may have been committed before.
+    [[nodiscard]] bool hasGivenEntries() const {
+        return std::any_of(logs_.servers.begin(), logs_.servers.end(), [](const auto& server) {
+            const raft::Log& log = server->persistent.log;
+            return log.has(1) && log.at(1).command() && !log.at(1).command()->isNamed();
+        });
+    }
+
+    /// Otherwise an entry that every server holds is taken for a committed one.
     void drawNothingCommitted() {
         const std::string text = canvas_.words.say(QT_TRANSLATE_NOOP("text", "no commit in this run yet"));
         words_.show({Subject::indexHeader, 0, 0, 0});
@@ -445,6 +452,23 @@ private:
         return text.empty() ? text : canvas_.words.say({QT_TRANSLATE_NOOP("text", "Blocked: %1"), {text}});
     }
 
+    /// At the right end of the foot, if there is room behind `from`.
+    void drawEntryKey(double from) {
+        const raft::Log& log = logs_.longest();
+        const double sample = 1.25 * plain_.size;
+        Point at{rows_.foot.right(), rows_.foot.center().y};
+        for (const auto& [state, name] : kEntryKey)
+            at.x -= sample + canvas_.measure.width(canvas_.words.say(name), plain_) + plain_.size / 2;
+        if (!needsEntryKey(frame_) || !log.has(log.baseIndex() + 1) || at.x < from)
+            return;
+        words_.show({});
+        for (const auto& [state, name] : kEntryKey) {
+            drawEntry(words_, around(at + Point{plain_.size / 2, 0}, 0.9 * plain_.size, plain_.size),
+                      {1, log.termAt(log.baseIndex() + 1), state}, {}, {});
+            at.x = write(canvas_.words.say(name), at + Point{sample, 0}, rows_.foot.right(), plain_, theme_.soft);
+        }
+    }
+
     /// One line with what concerns the whole cluster, the most urgent first.
     void drawFoot() {
         Point at{rows_.foot.x + 4, rows_.foot.center().y};
@@ -470,9 +494,12 @@ private:
             add({Subject::side, 0, 0, side}, labelled(who, isWhole ? clauses({name, numbers}, words) : name, words),
                 Weight::semiBold, theme_.ink);
         }
-        if (facts_.joint)
-            add({Subject::majorities, facts_.joint->server, 0, 0}, raft::listOf(majorityLines(facts_, words), " · "),
-                Weight::semiBold, theme_.ink);
+        if (facts_.joint) {
+            std::string count = majoritySentence(facts_, words);
+            if (count.empty() || !fits(count, {plain_.size, Weight::semiBold}, rows_.foot.right() - at.x))
+                count = raft::listOf(majorityLines(facts_, words), " · ");
+            add({Subject::majorities, facts_.joint->server, 0, 0}, count, Weight::semiBold, theme_.ink);
+        }
         add({Subject::condition, 0, 0, 0}, blockedWords(facts_, words), Weight::medium, theme_.danger);
         if (const std::string links = blockedLinks();
             fits(links, {plain_.size, Weight::medium}, rows_.foot.right() - at.x))
@@ -480,7 +507,7 @@ private:
         if (frame_.hint.empty())
             add({Subject::hint, 0, 0, 0}, shownHint(facts_, frame_, words), Weight::medium, theme_.ink);
         if (!details_.nextIndex && !details_.matchIndex)
-            return;
+            return drawEntryKey(at.x);
         words_.show({});
         if (const std::string note = progressNote(frame_, words); fits(note, plain_, rows_.foot.right() - at.x))
             words_.centeredText({rows_.foot.right(), at.y}, note, plain_, theme_.soft, Anchor::right);

@@ -180,8 +180,9 @@ double indexesWidth(const LogGeometry& logs, int count) {
     return std::ceil(static_cast<double>(count) / indexLines(logs)) * indexSize(logs).width;
 }
 
-/// Lanes take what the logs leave of `room`, and give it up before a log is folded.
-double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLayout& layout) {
+/// Lanes take what the logs leave of `room`, and give it up before a log is folded. Nobody can point at an entry of a
+/// recording, so there they also give way to whole commands.
+double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLayout& layout, bool isRecording) {
     // The distance between two lanes, in sizes of a message.
     constexpr double kTightLane = 0.9;
     constexpr double kAmpleLane = 1.25;
@@ -195,8 +196,8 @@ double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLay
     const auto widthAt = [&](double step, double share) {
         return std::max(least, std::min((static_cast<double>(lanes) * step + 1) * glyph, share * room));
     };
-    const double fair =
-        std::clamp(room - kAtEase * logs.ample, widthAt(kTightLane, kLeastFair), widthAt(kTightLane, kMostFair));
+    const double fair = std::clamp(room - (isRecording ? 1 : kAtEase) * logs.ample, widthAt(kTightLane, kLeastFair),
+                                   widthAt(kTightLane, kMostFair));
     const double wanted = std::clamp(room - logs.ample, fair, widthAt(kAmpleLane, kMostForLanes));
     // Logs that are folded anyway gain little from narrow lanes.
     const bool canBeWhole = room - logs.least >= least;
@@ -225,7 +226,8 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
     };
     const double needed = ifFits(std::max(kept.indexes, neededDetails(frame).indexes()),
                                  room - widths.least - kLeastLanes * layout.sizes.glyph);
-    const double lanes = logs.isBoard() ? kRowsMargin : lanesWidth(room - needed, widths, count, layout);
+    const double lanes =
+        logs.isBoard() ? kRowsMargin : lanesWidth(room - needed, widths, count, layout, frame.options.isRecording);
     // Values that are only welcome move no disc. They make the cells narrow only if the user asks for them.
     const bool isAsked = frame.selected && frame.selected->subject == Subject::server;
     const double atEase = std::max(widths.least, isAsked ? 0 : kAtEase * widths.ample);

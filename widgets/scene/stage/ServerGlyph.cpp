@@ -319,7 +319,7 @@ ServerGlyph::Tail ServerGlyph::tail(const TextMeasure& measure) const {
     bool onlyMentioned = false;
     const auto widthOf = [&](const EntryFact& entry) {
         const std::string command = commandOf(entry, onlyMentioned);
-        const bool isBare = onlyMentioned && entry.isOld;
+        const bool isBare = onlyMentioned && entry.addsLearner;
         const double wanted = widthFor(entry, isBare ? std::string_view() : cellWords(entry, command));
         return wanted <= room ? std::max(width, wanted) : width;
     };

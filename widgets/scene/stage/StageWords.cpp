@@ -93,7 +93,7 @@ public:
             for (std::size_t i = 0; i < facts_.sides.size(); ++i)
                 drawSide(i);
         }
-        if (frame_.options.presentation && !frame_.options.inWindow && !frame_.options.lesson.isOpen)
+        if (needsEntryKey(frame_))
             drawEntryKey();
         if (const auto open = openMessage(frame_))
             drawMessageCard(sketch_, *open, wordsOf(*open, frame_.cluster, canvas_.words), layout_,
@@ -123,7 +123,6 @@ private:
             key.draw(sketch_, *place);
     }
 
-    /// A slide or a video has no legend, and nobody to explain its entries.
     void drawEntryKey() {
         const auto holder = std::find_if(facts_.servers.begin(), facts_.servers.end(),
                                          [](const ServerFact& each) { return !each.tail.empty(); });
@@ -131,10 +130,8 @@ private:
             return;
         const Font font{layout_.sizes.texts.least, Weight::regular};
         using Row = std::pair<std::optional<EntryState>, const char*>;
-        const std::array rows{Row(std::nullopt, QT_TRANSLATE_NOOP("text", "Entries: term, command")),
-                              Row(EntryState::uncommitted, QT_TRANSLATE_NOOP("text", "not committed")),
-                              Row(EntryState::committed, QT_TRANSLATE_NOOP("text", "committed, not yet told")),
-                              Row(EntryState::known, QT_TRANSLATE_NOOP("text", "committed"))};
+        const std::array rows{Row(std::nullopt, QT_TRANSLATE_NOOP("text", "Entries: term, command")), Row(kEntryKey[0]),
+                              Row(kEntryKey[1]), Row(kEntryKey[2])};
         const double line = 1.25 * font.size;
         Size size{0, static_cast<double>(rows.size()) * line};
         for (const auto& [state, words] : rows)

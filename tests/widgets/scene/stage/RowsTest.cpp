@@ -125,6 +125,11 @@ TEST_F(Rows, ABracketComesWithTheFirstCommit) {
     EXPECT_TRUE(says("committed"));
 }
 
+TEST_F(Rows, EntriesFromATableMayHaveBeenCommittedBefore) {
+    beginWith({{{5, 6, 7}, {5, 8}, {5, 8}}}, 8);
+    EXPECT_FALSE(says("no commit in this run yet"));
+}
+
 TEST_F(Rows, APartitionHasALineAndItsLosersAreNotCalledCommitted) {
     elect(1);
     act(raft::action::Partition{{{1}}});

@@ -361,7 +361,7 @@ TEST_F(RowsInWindow, ConfigurationsAndSnapshotsAreNamedAsInThePaper) {
 
     window().resize(1920, 1080);
     waitForRefresh();
-    EXPECT_TRUE(textsAtEnd(10, 2).contains("|old|1|old+new|1|new|")) << qPrintable(stageTexts().join('|'));
+    EXPECT_TRUE(textsAtEnd(10, 2).contains("|learner|1|old+new|1|new|")) << qPrintable(stageTexts().join('|'));
     EXPECT_TRUE(textsAtEnd(11, 0).contains(QRegularExpression("snapshot.last index \\d+, term 1")));
 }
 
