@@ -31075,8 +31075,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 stürzt ab, und seine letzten Nachrichten an %2 gehen verloren.</translation>
     </message>
     <message>
-        <source>with these logs, this is impossible, and was left out:</source>
-        <translation>mit diesen Logs ist Folgendes unmöglich und wurde weggelassen:</translation>
+        <source>with these logs, an action is impossible. It was left out, with those after it:</source>
+        <translation>mit diesen Logs ist eine Aktion unmöglich. Sie wurde samt den folgenden weggelassen:</translation>
     </message>
     <message>
         <source>The majority needed the slow disk of %1.</source>
@@ -31138,6 +31138,30 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>They</source>
         <translation>Sie</translation>
+    </message>
+    <message>
+        <source>%1 are to become voters.</source>
+        <translation>%1 sollen stimmberechtigt werden.</translation>
+    </message>
+    <message>
+        <source>%1 are to leave the cluster.</source>
+        <translation>%1 sollen den Cluster verlassen.</translation>
+    </message>
+    <message>
+        <source>%1 first gets the log as a learner, without a vote.</source>
+        <translation>%1 bekommt das Log zuerst als Learner, ohne Stimme.</translation>
+    </message>
+    <message>
+        <source>%1 first get the log as learners, without a vote.</source>
+        <translation>%1 bekommen das Log zuerst als Learner, ohne Stimme.</translation>
+    </message>
+    <message>
+        <source>Narrow entries show only the value of a command: %1.</source>
+        <translation>Schmale Einträge zeigen nur den Wert eines Befehls: %1.</translation>
+    </message>
+    <message>
+        <source>Both majorities hold the joint configuration, so it ends.</source>
+        <translation>Beide Mehrheiten haben die gemeinsame Konfiguration, also endet sie.</translation>
     </message>
 </context>
 </TS>

@@ -31043,8 +31043,8 @@ Click to go to the event that wrote it.</source>
         <translation>%1 崩溃，它最后发给 %2 的消息丢失了。</translation>
     </message>
     <message>
-        <source>with these logs, this is impossible, and was left out:</source>
-        <translation>使用这些日志时，以下操作无法执行，已被略去：</translation>
+        <source>with these logs, an action is impossible. It was left out, with those after it:</source>
+        <translation>使用这些日志时，有一个操作无法执行。它和其后的操作已被略去：</translation>
     </message>
     <message>
         <source>The majority needed the slow disk of %1.</source>
@@ -31106,6 +31106,30 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>They</source>
         <translation>它们</translation>
+    </message>
+    <message>
+        <source>%1 are to become voters.</source>
+        <translation>%1 要成为投票成员。</translation>
+    </message>
+    <message>
+        <source>%1 are to leave the cluster.</source>
+        <translation>%1 要离开集群。</translation>
+    </message>
+    <message>
+        <source>%1 first gets the log as a learner, without a vote.</source>
+        <translation>%1 先作为学习者接收日志，没有投票权。</translation>
+    </message>
+    <message>
+        <source>%1 first get the log as learners, without a vote.</source>
+        <translation>%1 先作为学习者接收日志，没有投票权。</translation>
+    </message>
+    <message>
+        <source>Narrow entries show only the value of a command: %1.</source>
+        <translation>较窄的条目只显示命令的值：%1。</translation>
+    </message>
+    <message>
+        <source>Both majorities hold the joint configuration, so it ends.</source>
+        <translation>两个多数派都已持有联合配置，于是它结束。</translation>
     </message>
 </context>
 </TS>

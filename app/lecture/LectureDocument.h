@@ -59,7 +59,7 @@ public:
     /// Reads its file again, and keeps the unsaved changes. Returns the problems, such as an example that was changed
     /// in both. If there are any, the present lecture stays.
     QStringList readAgain();
-    bool mergeFile() override { return isChanged() && readAgain().isEmpty(); }
+    bool mergeFile() override { return readAgain().isEmpty(); }
     /// Lets saving mark the file, which settles the notices about version 1.0.0.
     void confirm();
     /// Takes the texts of an unchanged shipped lecture or plan in the present language.

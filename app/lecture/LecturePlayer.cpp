@@ -348,7 +348,9 @@ void LecturePlayer::followMoment() {
     if (!screen())
         look.pointedAt.clear();
     look.isForClass = true;
-    view_.setLesson(isWhatIf() ? scene::LessonView{.showsValues = look.showsValues, .isForClass = true} : look);
+    if (isWhatIf())
+        look = {.showsValues = look.showsValues, .details = {.nextIndex = screens_.isAboutRepair}, .isForClass = true};
+    view_.setLesson(look);
     view_.setCaptionsUntil(0);
     view_.setSteps(isPresenting_ ? std::vector<raft::Bookmark>() : stepsAsBookmarks(screens_));
     emit screenChanged();

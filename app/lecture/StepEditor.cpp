@@ -91,6 +91,13 @@ StepEditor::StepEditor(LecturePlayer& player, const LectureOutline& outline)
     column->addWidget(notes_, 1);
     column->addLayout(makeButtons());
     takeBoldKey(*caption_);
+    // A warning and a second row of buttons take their room from the outline.
+    for (const QEvent::Type type : {QEvent::LayoutRequest, QEvent::Resize}) {
+        new EventHandler(*this, *this, type, [this, column](QEvent& /*event*/) {
+            setMinimumHeight(std::max(0, column->minimumHeightForWidth(width())));
+            return false;
+        });
+    }
 
     connect(&outline, &LectureOutline::choiceChanged, this, &StepEditor::refresh);
     connect(&outline, &QListWidget::itemDoubleClicked, editQuestion_, &QPushButton::click);
@@ -225,7 +232,7 @@ void StepEditor::showHint() {
     const auto asSentence = [](const raft::Text& problem) {
         QString text = sayText(problem);
         text[0] = text[0].toUpper();
-        return QStringLiteral("⚠ ") + withFullStop(text);
+        return QStringLiteral("⚠ ") + (problem.next.empty() ? withFullStop(text) : text);
     };
     QString hint;
     if (!player_.shown())

@@ -108,7 +108,8 @@ static Text problemOfLostActions(const Timeline& before, const Timeline& after) 
             problem.next.emplace_back(step->text.source.c_str(), step->text.arguments);
     }
     if (!problem.next.empty())
-        problem.source = QT_TRANSLATE_NOOP("text", "with these logs, this is impossible, and was left out:");
+        problem.source = QT_TRANSLATE_NOOP(
+            "text", "with these logs, an action is impossible. It was left out, with those after it:");
     return problem;
 }
 

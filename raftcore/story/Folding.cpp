@@ -379,9 +379,8 @@ Steps withShortTexts(Steps steps) {
     for (std::size_t i = 0; i < steps.size(); ++i) {
         Text& text = steps[i].text;
         areVotersNamed = text.source == kNewVoters || (areVotersNamed && text.source != kChangeCommitted);
-        const bool isReplacing =
-            i > 0 && steps[i - 1].text.source == kReplacesVoter && steps[i - 1].event == steps[i].event;
-        if ((areVotersNamed || isReplacing) && text.source == kBeginsJoint)
+        const bool followsAction = i > 0 && steps[i - 1].kind == Kind::action && steps[i - 1].event == steps[i].event;
+        if ((areVotersNamed || followsAction) && text.source == kBeginsJoint)
             text.source = kBeginsJointInShort;
         if (text.next.size() > 1 && text.next.front().source == kKeptOnDisk)
             text.next.erase(text.next.begin());
@@ -395,9 +394,27 @@ Steps withShortTexts(Steps steps) {
 
 // ---- Moments.
 
+/// The commit of a change says who votes from then on. The end of the joint phase stays a step only if somebody has
+/// acted or been elected since its beginning, for then it matters whose votes count.
+Steps withoutRoutineEndsOfJoint(const Steps& steps) {
+    Steps result;
+    std::optional<std::size_t> end;
+    bool isDisturbed = true;
+    for (const StoryStep& step : steps) {
+        if (step.text.source == kChangeCommitted && end && !isDisturbed)
+            result.erase(result.begin() + static_cast<std::ptrdiff_t>(*end));
+        if (step.text.source == kChangeCommitted || step.text.source == kBeginsJoint)
+            std::tie(end, isDisturbed) = std::pair(std::nullopt, step.text.source == kChangeCommitted);
+        end = step.text.source == kEndsJoint ? std::optional(result.size()) : end;
+        isDisturbed = isDisturbed || step.kind == Kind::action || step.kind == Kind::leader;
+        result.push_back(step);
+    }
+    return result;
+}
+
 /// A read through the log needs no step for its commit, and nothing is told twice in a row.
 Steps withoutDoubles(const Steps& steps) {
-    const auto continues = [&steps](StepRun run, const StoryStep& next) {
+    const auto continues = [](StepRun run, const StoryStep& next) {
         const StoryStep& last = run.back();
         const bool isLoggedRead = last.kind == Kind::committed && next.kind == Kind::read && last.time == next.time &&
                                   last.commands.size() == 1 &&
@@ -405,12 +422,7 @@ Steps withoutDoubles(const Steps& steps) {
         // The refusal of an old leader's message is only how it hears of the new term.
         const bool isHowItHears =
             last.text.source == kOldLeaderRefused && next.kind == Kind::leader && !next.text.next.empty();
-        // The commit says who votes from then on. If somebody has ended the joint phase, that stays a step.
-        const bool endsChange = last.text.source == kEndsJoint && next.text.source == kChangeCommitted &&
-                                std::none_of(steps.begin(), steps.end(), [&last](const StoryStep& each) {
-                                    return each.kind == Kind::action && each.event == last.event;
-                                });
-        return isLoggedRead || isHowItHears || endsChange ||
+        return isLoggedRead || isHowItHears ||
                (next.kind == Kind::command && next.text == last.text && !isArrival(next));
     };
     return mergedRuns(steps, continues, [](StepRun run) { return run.back(); });
@@ -595,6 +607,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) 
     const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
     if (!std::all_of(steps.begin(), steps.end(), isMinor))
         std::erase_if(steps, isMinor);
+    steps = withoutRoutineEndsOfJoint(steps);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps)), steps, isSubject);
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(steps, end)));
@@ -627,7 +640,13 @@ Text sendingOf(const StoryStep& step) { return {kSent, step.text.arguments}; }
 
 Text mentionOf(const StoryStep& step, bool isAlone) {
     const bool keepsAsides = step.kind == Kind::leader || (step.text.source == kSeveralCrash && isAlone);
-    return keepsAsides ? briefTextOf(step) : firstSentenceOf(step.text);
+    Text text = keepsAsides ? briefTextOf(step) : firstSentenceOf(step.text);
+    // The logs show these entries, so they need a word.
+    for (const Text& each : step.text.next) {
+        if (each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort)
+            addSentences(text, each);
+    }
+    return text;
 }
 
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {

@@ -52,18 +52,28 @@ static ServerSet wantedVoters(const Telling& telling) {
 }
 
 /// Two lists of voters would leave the comparing to the reader.
-static void nameReplacement(const Telling& telling, const ServerSet& before) {
+static void nameDifference(const Telling& telling, const ServerSet& before) {
     const ServerSet wanted = wantedVoters(telling);
-    if (StoryStep* step = wanted.without(before).size() == 1 ? telling.actionStep() : nullptr;
-        step && before.without(wanted).size() == 1 && telling.isSound)
-        step->text = {kReplacesVoter,
-                      {serverNames(wanted.without(before), telling.cluster),
-                       serverNames(before.without(wanted), telling.cluster)}};
+    StoryStep* step = telling.actionStep();
+    if (wanted.empty() || !step || !telling.isSound)
+        return;
+    const ServerSet added = wanted.without(before);
+    const ServerSet removed = before.without(wanted);
+    const std::vector<std::string> names{serverNames(added, telling.cluster), serverNames(removed, telling.cluster)};
+    if (added.size() == 1 && removed.size() == 1)
+        step->text = {kReplacesVoter, names};
+    else if (!added.empty() && removed.empty())
+        step->text = counted(added.size(), QT_TRANSLATE_NOOP("text", "%1 is to become a voter."),
+                             QT_TRANSLATE_NOOP("text", "%1 are to become voters."), {names.front()});
+    else if (added.empty() && !removed.empty() &&
+             telling.event.action->as<action::ChangeConfiguration>()->learners.empty())
+        step->text = counted(removed.size(), QT_TRANSLATE_NOOP("text", "%1 is to leave the cluster."),
+                             QT_TRANSLATE_NOOP("text", "%1 are to leave the cluster."), {names.back()});
 }
 
 void Members::observe(const Telling& telling) {
     if (telling.event.action && telling.host && !telling.reason(Reason::changeRefused))
-        nameReplacement(telling, committed_.voters);
+        nameDifference(telling, committed_.voters);
     if (telling.cluster.committed().lastIndex() > searched_)
         followCommits(telling);
     if (!telling.host || telling.host->isGuest())
@@ -109,6 +119,8 @@ void Members::tellAppended(const Telling& telling, const Configuration& next) {
         text = {kEndsJoint, {telling.name()}};
     } else if (next.voters != committed_.voters) {
         text = {QT_TRANSLATE_NOOP("text", "%1 begins to change the voters to %2."), {telling.name(), voters}};
+    } else if (!learners.empty() && learners.without(wantedVoters(telling)).empty()) {
+        text = counted(learners.size(), kFirstLearner, kFirstLearners, {serverNames(learners, cluster)});
     } else if (!learners.empty()) {
         text = counted(learners.size(),
                        QT_TRANSLATE_NOOP("text", "%1 joins as a learner, which gets the log but has no vote."),

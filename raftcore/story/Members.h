@@ -10,6 +10,10 @@ namespace raft::story {
 /// The two phases that a short story can do without.
 inline constexpr const char* kBeginsJoint =
     QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration, with the old voters %2 and the new voters %3.");
+inline constexpr const char* kFirstLearner =
+    QT_TRANSLATE_NOOP("text", "%1 first gets the log as a learner, without a vote.");
+inline constexpr const char* kFirstLearners =
+    QT_TRANSLATE_NOOP("text", "%1 first get the log as learners, without a vote.");
 inline constexpr const char* kEndsJoint =
     QT_TRANSLATE_NOOP("text", "%1 ends the joint configuration. From now on, it counts only the new voters.");
 

@@ -154,6 +154,9 @@ Text standingOf(const Cluster& cluster) {
     const Prospect prospect = prospectOf(cluster);
     for (const Host& host : cluster.hosts()) {
         isAllKnown = isAllKnown && host.knows(part::kRole);
+        // That a server is down no longer matters once it is removed.
+        if (!host.isActive() && leader != 0 && !cluster.server(leader).configuration.members().contains(host.id()))
+            continue;
         if (!host.isActive())
             (host.stopped ? stopped : paused).insert(host.id());
         else if (leads(host) && host.id() != leader)

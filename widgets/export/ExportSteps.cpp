@@ -3,7 +3,6 @@
 
 #include "raftcore/story/Folding.h"
 #include "raftcore/story/StoryBook.h"
-#include "raftcore/values/Typesetting.h"
 #include "widgets/scene/frame/Highlights.h"
 #include "widgets/text/Catalogue.h"
 
@@ -89,8 +88,7 @@ void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, cons
 
 /// Actions and new leaders must not vanish between two pictures. So a step begins with those before it that had no
 /// room, unless the author has decided about them.
-void addMissingActions(ExportSource& source, raft::BranchId branch, const Story& story, StepsFor use,
-                       ExportedSteps& steps) {
+void addMissingActions(ExportSource& source, raft::BranchId branch, const Story& story, ExportedSteps& steps) {
     using Kind = raft::StoryKind;
     constexpr std::size_t kMostMissing = 3;
     std::vector<const raft::StoryStep*> missing;
@@ -106,18 +104,22 @@ void addMissingActions(ExportSource& source, raft::BranchId branch, const Story&
                 missing.push_back(&step);
             continue;
         }
-        // Whoever rewords a step among the slides does not see what its panel has to say besides.
-        if ((!listed.isCaption || use == StepsFor::figure) && !missing.empty() && missing.size() <= kMostMissing) {
+        // Before "The change is committed", a command would be taken for that change. It waits for the next picture.
+        std::vector<const raft::StoryStep*> later;
+        if (step.kind == Kind::configuration && &step != &story.back()) {
+            const auto isArrival = [](const raft::StoryStep* each) { return each->kind == Kind::command; };
+            std::ranges::copy_if(missing, std::back_inserter(later), isArrival);
+            std::erase_if(missing, isArrival);
+        }
+        if (!listed.isCaption && !missing.empty() && missing.size() <= kMostMissing) {
             raft::Text text;
             for (const raft::StoryStep* each : missing)
                 raft::addSentences(text, raft::mentionOf(*each, missing.size() == 1));
-            if (!listed.isCaption)
-                raft::addSentences(text, raft::briefTextOf(step));
-            const std::string said = pictureWords().say(text);
-            listed.text = listed.brief = listed.isCaption ? raft::sideBySide(said, listed.text) : said;
+            raft::addSentences(text, raft::briefTextOf(step));
+            listed.text = listed.brief = pictureWords().say(text);
             listed.sending.clear();
         }
-        missing.clear();
+        missing = std::move(later);
         hasBegun = true;
     }
 }
@@ -156,7 +158,7 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
         listed->isTurn = proposes && step.event == turn;
     }
     if (proposes)
-        addMissingActions(source, branch, story, use, steps);
+        addMissingActions(source, branch, story, steps);
     std::ranges::stable_sort(steps, {}, [](const ExportedStep& each) { return each.moment.events; });
 }
 

@@ -86,10 +86,76 @@ static std::vector<raft::ServerId> rowOrderOf(ExportSource& source, const Export
     return order;
 }
 
+static constexpr double kPanelGap = 10;
+
+/// Makes the look of the whole figure that of one panel, and returns the number of columns.
+static std::size_t arrangePanels(scene::SheetLook& look, ExportSource& source, const ExportSettings& settings,
+                                 const ExportedSteps& steps) {
+    const double width = look.size.width;
+    raft::Index longest = 0;
+    std::size_t servers = 1;
+    for (const ExportedStep& each : steps) {
+        source.go(each.moment);
+        servers = std::max(servers, source.timeline().present().hosts().size());
+        longest = std::max(longest, widthOfLogs(source.timeline().present()));
+    }
+    // A small ring has no room for logs beside its messages.
+    if (!settings.layout && !settings.parts && longest > 0 && !look.options.hasRoles())
+        look.options.layout = scene::Layout::rows;
+    if (look.options.hasRows())
+        look.options.rowOrder = rowOrderOf(source, steps);
+    std::size_t columns = divideIntoPanels(look, settings, steps.size(), servers, longest);
+    // Four panels are two and two, not three and one.
+    const std::size_t rows = (steps.size() + columns - 1) / columns;
+    columns = (steps.size() + rows - 1) / rows;
+    // Without a gap, the shade of a partition would run on into the next panel.
+    look.size.width = (width - kPanelGap * static_cast<double>(columns - 1)) / static_cast<double>(columns);
+    return columns;
+}
+
+/// Adds the commands of which this panel shows only the value, by what it shows of them: "=40" for "leases=40".
+static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& cluster,
+                             std::map<std::string, std::set<std::string>>& commands) {
+    std::set<std::string> shown;
+    for (const scene::PlacedPicture& part : panel.parts) {
+        for (const scene::Layer& layer : part.picture.layers) {
+            for (const scene::Primitive& each : layer.primitives) {
+                if (const auto* text = std::get_if<scene::Text>(&each.shape); text && text->text.starts_with('='))
+                    shown.insert(text->text);
+            }
+        }
+    }
+    for (const raft::Host& host : cluster.hosts()) {
+        const raft::Log& log = host.server.state().persistent.log;
+        for (raft::Index index = log.lastIndex(); !shown.empty() && log.has(index); --index) {
+            const std::string command = scene::shortCommand(log.at(index));
+            if (const std::string value = command.substr(std::min(command.find('='), command.size()));
+                shown.contains(value))
+                commands[value].insert(command);
+        }
+    }
+}
+
+/// Returns where it ends.
+static double drawShortCommands(scene::Sketch& sketch, const std::map<std::string, std::set<std::string>>& commands,
+                                const scene::Rect& place) {
+    constexpr std::size_t kMostNamed = 8;
+    constexpr scene::Font kFont{13, scene::Weight::regular};
+    std::vector<std::string> named;
+    for (const auto& [value, whole] : commands)
+        named.insert(named.end(), whole.begin(), whole.end());
+    if (named.empty() || named.size() > kMostNamed)
+        return place.y;
+    const std::string text = pictureWords().say(
+        {QT_TRANSLATE_NOOP("text", "Narrow entries show only the value of a command: %1."), {raft::listOf(named)}});
+    const auto lines = scene::wrapped(pictureMeasure(), text, kFont, place.width, text.size());
+    return sketch.lines({place.x, place.y}, lines, kFont, sketch.theme().ink, 1.3 * kFont.size, kFont.size) +
+           kFont.size;
+}
+
 raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
                                       const ExportProgress& progress) {
     constexpr std::size_t kLetters = 26;
-    constexpr double kPanelGap = 10;
     constexpr double kCaptionSize = 14;
     const auto moments = exportedSteps(source, progress, StepsFor::figure);
     if (!moments)
@@ -98,32 +164,15 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         return raft::failure(
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kLetters)}});
-    raft::Index longest = 0;
-    std::size_t servers = 1;
-    for (const ExportedStep& each : *moments) {
-        source.go(each.moment);
-        servers = std::max(servers, source.timeline().present().hosts().size());
-        longest = std::max(longest, widthOfLogs(source.timeline().present()));
-    }
     scene::SheetLook look = layout.look;
-    // A small ring has no room for logs beside its messages.
-    if (!settings.layout && !settings.parts && longest > 0 && !look.options.hasRoles())
-        look.options.layout = scene::Layout::rows;
-    if (look.options.hasRows())
-        look.options.rowOrder = rowOrderOf(source, *moments);
-    std::size_t columns = divideIntoPanels(look, settings, moments->size(), servers, longest);
-    // Four panels are two and two, not three and one.
-    const std::size_t rows = (moments->size() + columns - 1) / columns;
-    columns = (moments->size() + rows - 1) / rows;
-    look.size.width = layout.look.size.width / static_cast<double>(columns);
-    // Without a gap, the shade of a partition would run on into the next panel.
-    look.size.width -= kPanelGap * static_cast<double>(columns - 1) / static_cast<double>(columns);
+    const std::size_t columns = arrangePanels(look, source, settings, *moments);
 
     const bool isLettered = std::ranges::all_of(
         *moments, [](const ExportedStep& each) { return each.text.starts_with('(') || each.text.starts_with("（"); });
     scene::Sketch sketch(look.theme, pictureMeasure());
     scene::LegendMarks marks;
     std::vector<scene::HitShape> places;
+    std::map<std::string, std::set<std::string>> shortCommands;
     scene::Point corner;
     double bottom = 0;
     for (std::size_t i = 0; i < moments->size(); ++i) {
@@ -132,6 +181,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         const scene::Sheet panel = source.picture(each.moment, look, true);
         if (settings.hasLegend)
             addMarksOf(panel, source.maker().frame(), marks);
+        addShortCommands(panel, source.timeline().present(), shortCommands);
         for (const scene::PlacedPicture& part : panel.parts)
             sketch.picture(part.picture, corner + scene::Point{part.place.x, part.place.y});
         const std::string text = (isLettered ? "" : std::string{'(', static_cast<char>('a' + i), ')', ' '}) + each.text;
@@ -143,6 +193,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         places.push_back(
             {scene::Rect{corner.x, corner.y, look.size.width, y + kPanelGap - corner.y}, 0, scene::captionId(i)});
     }
+    bottom = drawShortCommands(sketch, shortCommands, {kPanelGap, bottom, layout.look.size.width - 2 * kPanelGap, 0});
     const scene::Size size{layout.look.size.width, bottom};
     const scene::Picture all{size, look.theme.stage, {std::move(sketch).layer(scene::LayerKind::bodies, true)}, places};
     return withLegend({size, look.theme.stage, {{scene::Part::stage, {0, 0, size.width, size.height}, all}}}, marks,

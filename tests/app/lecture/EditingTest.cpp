@@ -255,7 +255,7 @@ TEST_F(EditingLectures, ACaptionFollowsItsEventIntoACorrectedRun) {
     typeInto("stepCaption", "S3 deletes.");
 
     press("editLogs");
-    write({{{{1, 1, 3, 3, 3}, {1, 1, 3, 3}, {1, 1, 2, 2, 2}}, {.leader = 1}}});
+    write({{{{1, 1, 3, 3}, {1, 1, 3, 3}, {1, 2, 2, 2, 2}}, {.leader = 1}}});
     saveAndReopen();
 
     talk().show(1);
@@ -278,7 +278,7 @@ TEST_F(EditingLectures, AnActionThatACorrectedBoardRulesOutIsNamed) {
     writeLogs({{5}, {5}});
 
     const QString hint = find<QLabel>("stepHint")->text();
-    EXPECT_TRUE(hint.contains("was left out: S3 crashes. Are its")) << hint.toStdString();
+    EXPECT_TRUE(hint.contains("those after it: S3 crashes. S2 crashes. Are its")) << hint.toStdString();
 }
 
 TEST_F(EditingLectures, TheRepairOfABoardShowsNextIndex) {
@@ -290,15 +290,52 @@ TEST_F(EditingLectures, TheRepairOfABoardShowsNextIndex) {
     saveAndReopen();
     talk().show(1);
 
-    stage().grab();
-    int values = 0;
-    for (const scene::Layer& layer : stage().picture().layers) {
-        for (const scene::Primitive& each : layer.primitives) {
-            const auto* text = std::get_if<scene::Text>(&each.shape);
-            values += text && text->text == "nextIndex 13" ? 1 : 0;
+    const auto values = [this] {
+        stage().grab();
+        int count = 0;
+        for (const scene::Layer& layer : stage().picture().layers) {
+            for (const scene::Primitive& each : layer.primitives) {
+                const auto* text = std::get_if<scene::Text>(&each.shape);
+                count += text && text->text == "nextIndex 13" ? 1 : 0;
+            }
         }
-    }
-    EXPECT_EQ(values, 2) << "S3 has appended entry 13 after its election";
+        return count;
+    };
+    EXPECT_EQ(values(), 2) << "S3 has appended entry 13 after its election";
+
+    ASSERT_TRUE(session().seek(8));
+    typeInto("stepCaption", "Later.");
+    ASSERT_TRUE(session().seek(0) && session().act(raft::action::Stop{1}));
+    typeInto("stepCaption", "Without S1.");
+    ASSERT_NE(steps().find("Other ending"), std::string::npos);
+    EXPECT_EQ(values(), 2);
+}
+
+TEST_F(EditingLectures, AWarningLeavesRoomForTheButtons) {
+    window().resize(1280, 720);
+    addBoard();
+    press("addLectureQuestion");
+    chooseSubject("Who could win");
+    accept();
+    press("editLogs");
+    writeLogs({{5, 8, 8}, {5, 8}, {5}});
+    waitForRefresh();
+
+    const QWidget* last = find<QWidget>("editLogs");
+    EXPECT_EQ(last->visibleRegion().boundingRect(), last->rect());
+    EXPECT_LT(find<QWidget>("stepCaption")->geometry().bottom(), find<QWidget>("exampleNotes")->y());
+}
+
+TEST_F(EditingLectures, SavingAnUnchangedLectureTakesInTheChangedFile) {
+    openText(kTwoNotes);
+    const std::string changed = kTwoNotes + std::string("- And section 6.\n");
+    ASSERT_TRUE(raft::saveFile(path.toStdString(), changed));
+
+    press("saveLecture");
+
+    EXPECT_EQ(window().findChild<QWidget*>("changedFileQuestion"), nullptr);
+    EXPECT_EQ(lecture().at(1).slide->paragraphs.size(), 2U);
+    EXPECT_EQ(raft::loadFile(path.toStdString()), changed);
 }
 
 TEST_F(EditingLectures, AServerThatWasOnlyActedOnIsNoHighlight) {
@@ -312,16 +349,13 @@ TEST_F(EditingLectures, AServerThatWasOnlyActedOnIsNoHighlight) {
 }
 
 TEST_F(EditingLectures, OneEventFurtherFromATextSlideIsTheNextScreen) {
-    openText(kTwoNotes);
+    openText(typed("lost.md"));
     present();
-    const int position = talk().position();
     ASSERT_TRUE(talk().slide());
-    const std::string title = talk().slide()->title();
 
     QTest::keyClick(&projector().stage(), Qt::Key_Right, Qt::ShiftModifier);
 
-    EXPECT_TRUE(talk().screen());
-    EXPECT_TRUE(talk().position() != position || !talk().slide() || talk().slide()->title() != title);
+    EXPECT_EQ(talk().shown()->title, "The vote");
 }
 
 TEST_F(EditingLectures, WorkFromBeforeACrashIsMergedWithTheChangedFile) {

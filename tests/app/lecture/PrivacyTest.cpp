@@ -43,8 +43,7 @@ TEST_F(Teaching, TheKeysAreThoseOfPowerPoint) {
 TEST_F(Teaching, NoEditingDialogOpensBeforeTheClass) {
     window().lecturing().open({{"shipped", "lecture-15"}});
     talk().show(1);
-    present();
-    projector().showOn(window().screen());
+    chooseFromBar("View", {"Presentation", "Present on screen", "HDMI, 1920 × 1080"});
     ASSERT_TRUE(QTest::qWaitForWindowActive(&projector(), tests::kPatience));
     QCoreApplication::processEvents();
     for (const Qt::Key each : {Qt::Key_S, Qt::Key_E, Qt::Key_O}) {

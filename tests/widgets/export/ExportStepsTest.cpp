@@ -387,6 +387,42 @@ TEST_F(StepsOfExports, SlidesOfWideEntriesAreInRowsWithTheSidesTogether) {
     EXPECT_EQ(look.options.rowOrder, (std::vector<raft::ServerId>{1, 3, 2}));
 }
 
+TEST_F(StepsOfExports, AFigureSpellsOutTheCommandsOfNarrowEntries) {
+    raft::Scenario run = raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3},
+            "actions": [{"do": "timeout", "server": 3}, {"at": 100, "do": "submit", "server": 3, "command": "set partitions 1"},
+            {"at": 150, "do": "stop", "server": 1}, {"do": "submit", "server": 3, "command": "set partitions 2"},
+            {"do": "submit", "server": 3, "command": "set partitions 3"}, {"do": "submit", "server": 3, "command": "set partitions 4"},
+            {"do": "submit", "server": 3, "command": "set partitions 5"}, {"at": 400, "do": "restart", "server": 1}],
+            "ends": {"main": 120}})")
+                             .value();
+    settings_.paper = QSizeF(kPage, 0);
+    open(run);
+    const PictureLayout layout = layoutOf(*source_, settings_, *formatOf("a.svg"), {source_->moment(1)}, false);
+    const scene::Sheet figure = panelsOf(*source_, settings_, layout, always).value();
+    Texts written;
+    for (const scene::Primitive& each : figure.parts.front().picture.layers.front().primitives) {
+        if (const auto* text = std::get_if<scene::Text>(&each.shape))
+            written.push_back(text->text);
+    }
+
+    EXPECT_GT(std::ranges::count(written, "=1"), 0);
+    EXPECT_TRUE(has(written, "only the value of a command: partitions=1, partitions=2"));
+}
+
+TEST_F(StepsOfExports, AVideoSaysWhenAJointPhaseEnds) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5",
+        "cluster": {"servers": 3, "options": {"jointConsensus": true}}, "actions": [{"do": "timeout", "server": 3},
+            {"at": 100, "do": "submit", "server": 3, "command": "set x 1"}, {"at": 150, "do": "stop", "server": 2},
+            {"at": 200, "do": "removeServer", "server": 2}], "ends": {"main": 80}})")
+             .value());
+
+    const auto isEnd = [](const scene::SheetText& each) {
+        return each.main.ends_with("joint configuration, so it ends.");
+    };
+    EXPECT_EQ(std::ranges::count_if(gif().texts, isEnd), 1);
+    EXPECT_FALSE(has(texts(), "ends the joint") || has(texts(), "S2 is stopped")) << raft::listOf(texts(), "\n");
+}
+
 TEST_F(StepsOfExports, FaultsOfTwoKindsGetATitleThatNamesBoth) {
     open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 5}, "actions": [
             {"do": "timeout", "server": 3}, {"at": 100, "do": "stop", "server": 1},
@@ -545,8 +581,9 @@ TEST_F(StepsOfExports, AFigureOfTwoChangesOfMembersShowsBoth) {
             {"at": 200, "do": "changeConfiguration", "voters": [1, 2, 3, 4, 5], "learners": [], "method": "joint"},
             {"at": 900, "do": "removeServer", "server": 3}], "ends": {"main": 400}})")
              .value());
-    for (const char* words : {"The voters are to be", "S3 begins a joint", "S1, S2, S3, S4 and S5 are the voters",
-                              "S3 is to leave", "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
+    for (const char* words :
+         {"S5 is to become a voter", "as a learner", "S3 begins a joint", "S1, S2, S3, S4 and S5 are the voters",
+          "S3 is to leave", "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << words;
     EXPECT_EQ(source_->title(), "Changing the members of a Raft cluster");
 }

@@ -10,7 +10,11 @@ Details detailsIn(std::string_view text) {
 }
 
 Details neededDetails(const Frame& frame) {
-    return frame.options.lesson.isOpen ? frame.options.lesson.details : frame.captioned;
+    const LessonView& lesson = frame.options.lesson;
+    Details details = lesson.isOpen ? lesson.details : frame.captioned;
+    // Other endings of an example have captions instead of steps.
+    details.nextIndex = details.nextIndex || lesson.details.nextIndex;
+    return details;
 }
 
 Details wantedDetails(const Frame& frame) {

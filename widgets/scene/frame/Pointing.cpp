@@ -100,7 +100,7 @@ LessonView stepView(const raft::LessonPart& part, const raft::PlayedPart& played
 
 LessonView screenView(const raft::Screens& screens, const raft::Screen& screen, const raft::Cluster& cluster) {
     if (!screen.hasStep())
-        return {};
+        return {.details = {.nextIndex = screens.isAboutRepair}};
     LessonView view = stepView(screens.played->lesson.parts.front(), screens.played->parts.front(), screen.step,
                                screen.kind == raft::Screen::Kind::question, cluster);
     // It could be the answer.

@@ -85,18 +85,17 @@ double cellWidth(raft::Term term, std::string_view words, double height, CellFon
 /// A command is cut only where enough of it is left to tell it from others.
 static std::string fittingWords(std::string_view words, double room, Font font, const TextMeasure& measure) {
     constexpr double kLeastCut = 5;
+    constexpr std::size_t kLongestKey = 24;
     // Of "x=1" and "y=2", the wider one would otherwise vanish for the sake of a pixel.
     if (font.size > 0 && measure.width(words, font) <= room + kCellPadding / 2)
         return std::string(words);
     if (font.size <= 0)
         return {};
-    if (room < kLeastCut * font.size) {
-        // Commands of one key differ in their values.
-        const std::size_t sign = std::min(words.find('='), words.find("→"));
-        const std::string_view value = sign != std::string_view::npos && sign > 1 ? words.substr(sign) : "";
-        return std::string(measure.width(value, font) <= room + kCellPadding / 2 ? value : "");
-    }
-    return elided(measure, words, font, room + 0.01);
+    // Commands of one key differ in their values.
+    const std::size_t sign = std::min(words.find('='), words.find("→"));
+    if (sign > 1 && sign <= kLongestKey && measure.width(words.substr(sign), font) <= room + kCellPadding / 2)
+        return std::string(words.substr(sign));
+    return room < kLeastCut * font.size ? std::string() : elided(measure, words, font, room + 0.01);
 }
 
 /// Writes a term and the words that go with it.

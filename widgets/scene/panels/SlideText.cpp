@@ -18,6 +18,8 @@ struct SetParagraph {
     /// For each byte.
     std::vector<bool> isBold;
     std::vector<std::string> lines;
+    /// Of all lines but the first.
+    double indent = 0;
 };
 
 SetParagraph typeset(const SlideParagraph& paragraph, double width, double size, const TextMeasure& measure) {
@@ -29,8 +31,13 @@ SetParagraph typeset(const SlideParagraph& paragraph, double width, double size,
         set.isBold.resize(set.text.size(), isBold);
         widest = isBold ? Weight::bold : widest;
     }
+    const std::string number = paragraph.isNumbered ? set.text.substr(0, set.text.find(' ') + 1) : std::string();
+    set.indent = measure.width(number, {size, widest});
     if (!set.text.empty())
-        set.lines = wrapped(measure, set.text, {size, widest}, width, set.text.size() + 1);
+        set.lines =
+            wrapped(measure, set.text.substr(number.size()), {size, widest}, width - set.indent, set.text.size() + 1);
+    if (!set.lines.empty())
+        set.lines.front().insert(0, number);
     return set;
 }
 
@@ -67,7 +74,7 @@ double drawMarked(Sketch& sketch, const SlideParagraph& paragraph, const Rect& c
         if (const std::size_t found = set.text.find(line, offset); found != std::string::npos)
             offset = found;
         const auto isBold = [&](std::size_t at) { return set.isBold[std::min(offset + at, set.isBold.size() - 1)]; };
-        Point at{column.x, y + kTextLine * size / 2};
+        Point at{column.x + (y > column.y ? set.indent : 0), y + kTextLine * size / 2};
         if (anchor != Anchor::left)
             at.x += (column.width - sketch.measure().width(line, {size, isBold(0) ? Weight::bold : Weight::regular})) /
                     (anchor == Anchor::middle ? 2 : 1);
@@ -104,7 +111,7 @@ SlideText questionText(const raft::Question& question, std::size_t picked) {
     SlideText text{{question.text, SlideStyle::strong}};
     for (std::size_t i = 0; question.kind == raft::QuestionKind::answers && i < question.choices.size(); ++i)
         text.push_back({std::to_string(i + 1) + ". " + raft::literalText(question.choices[i].label),
-                        i + 1 == picked ? SlideStyle::accent : SlideStyle::plain, i > 0});
+                        i + 1 == picked ? SlideStyle::accent : SlideStyle::plain, i > 0, true});
     return text;
 }
 

@@ -27,6 +27,8 @@ struct SlideParagraph {
     Style style = Style::plain;
     /// Whether it goes on in the line of the paragraph before it, where lines are long.
     bool runsOn = false;
+    /// Whether it begins with a number such as "2. ", which its further lines leave free.
+    bool isNumbered = false;
 
     friend bool operator==(const SlideParagraph&, const SlideParagraph&) = default;
 };

@@ -170,6 +170,20 @@ private:
         return first;
     }
 
+    /// The commit from `from` on, before `end`, with which a leader leaves a joint configuration.
+    [[nodiscard]] std::optional<raft::EventIndex> endOfJointPhase(raft::EventIndex from, raft::EventIndex end) const {
+        const auto isJointAfter = [this](raft::EventIndex events) {
+            const raft::Cluster cluster = history_.stateAfter(events);
+            return cluster.leader() != 0 && !cluster.server(cluster.leader()).configuration.outgoing.empty();
+        };
+        if (!isJointAfter(from))
+            return std::nullopt;
+        auto commit = firstMarked(from, end, raft::mark::kCommit);
+        while (commit && isJointAfter(*commit + 1))
+            commit = firstMarked(*commit + 1, end, raft::mark::kCommit);
+        return commit;
+    }
+
     /// By event: a few words for what begins on the way to a text.
     [[nodiscard]] std::map<raft::EventIndex, std::string> leadInsOf(const Beat& beat, raft::EventIndex from) const {
         std::map<raft::EventIndex, std::string> texts;
@@ -189,6 +203,9 @@ private:
         else if (const auto candidacy = firstMarked(from, last, raft::mark::kElection);
                  candidacy && (endsElection || isFirst) && !isTold)
             texts[*candidacy] = words_.say(QT_TRANSLATE_NOOP("text", "An election begins."));
+        if (const auto end = endOfJointPhase(from, last); end && texts.empty())
+            texts[*end] =
+                words_.say(QT_TRANSLATE_NOOP("text", "Both majorities hold the joint configuration, so it ends."));
         // That would end the text before, and leave the picture without any.
         if (const auto stepDown = firstMarked(from, last, raft::mark::kStepDown);
             stepDown && texts.upper_bound(*stepDown) == texts.begin())

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/stage/Lanes.h"
 
+#include "widgets/scene/stage/MessageArrows.h"
+
 #include <map>
 
 // The further apart two rows are, the further out is their lane. So the lanes of one server never cross each other.
@@ -84,7 +86,11 @@ void drawBusyLanes(Sketch& sketch, const StageFacts& facts, const StageLayout& l
     std::map<std::tuple<bool, raft::ServerId, raft::ServerId>, Color> lanes;
     for (const MessageFact& message : facts.messages) {
         const bool matters = message.shape != MessageShape::heartbeat && !message.isClients;
-        if (layout.hasRoute(message.from, message.to))
+        if (!layout.hasRoute(message.from, message.to))
+            continue;
+        if (!message.isClients && facts.sideOf(message.from) != facts.sideOf(message.to))
+            drawLaneToPartition(sketch, message, facts, layout, theme.term(matters ? message.term : 0).line);
+        else
             lanes[{matters, message.from, message.to}] = theme.term(matters ? message.term : 0).line;
     }
     // Thin lines are much cheaper to paint, and many thick ones would merge anyway.

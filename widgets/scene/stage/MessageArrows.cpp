@@ -170,6 +170,18 @@ std::vector<Rect> placesAlong(const std::vector<DrawnArrow>& arrows, const Stage
     return places;
 }
 
+void drawLaneToPartition(Sketch& sketch, const MessageFact& message, const StageFacts& facts, const StageLayout& layout,
+                         Color color) {
+    const ArrowLine whole = lineOfArrow(message, facts, layout);
+    const double head = arrowHeadOf(layout);
+    // The message itself gets as far as the line, and must not hide the cross.
+    const double length = lengthUntilLost(whole, message, facts, layout) + 0.5 * layout.sizes.glyph + head;
+    const ArrowLine line = beginningOf(whole, std::min(length, lengthOfArrow(whole) - 2 * head));
+    sketch.show(linkId(message.from, message.to));
+    sketch.polyline(line, {color, 1.3 * layout.sizes.texts.unit, {}});
+    sketch.cross(line.back(), head, {sketch.theme().danger, head / 2, {}});
+}
+
 void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const StageLayout& layout) {
     const Theme& theme = sketch.theme();
     const double head = arrowHeadOf(layout);

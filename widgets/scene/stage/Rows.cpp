@@ -15,6 +15,8 @@
 #include "widgets/scene/stage/MessageKey.h"
 #include "widgets/scene/stage/StageWords.h"
 
+#include <span>
+
 // What stands around the cells: indexes, the bracket, labels, answers, the open message and hints.
 
 namespace scene {
@@ -452,17 +454,26 @@ private:
         return text.empty() ? text : canvas_.words.say({QT_TRANSLATE_NOOP("text", "Blocked: %1"), {text}});
     }
 
-    /// At the right end of the foot, if there is room behind `from`.
+    /// At the right end of the foot, as much as there is room for behind `from`.
     void drawEntryKey(double from) {
         const raft::Log& log = logs_.longest();
         const double sample = 1.25 * plain_.size;
         Point at{rows_.foot.right(), rows_.foot.center().y};
-        for (const auto& [state, name] : kEntryKey)
-            at.x -= sample + canvas_.measure.width(canvas_.words.say(name), plain_) + plain_.size / 2;
-        if (!needsEntryKey(frame_) || !log.has(log.baseIndex() + 1) || at.x < from)
+        if (!needsEntryKey(frame_) || !log.has(log.baseIndex() + 1))
             return;
+        const auto takeRoom = [&](const std::string& text, double before) {
+            const double left = at.x - before - canvas_.measure.width(text, plain_) - plain_.size / 2 - 0.1;
+            at.x = left >= from ? left : at.x;
+            return left >= from;
+        };
+        std::size_t count = 0;
+        while (count < kEntryKey.size() && takeRoom(canvas_.words.say(kEntryKey[count].second), sample))
+            ++count;
         words_.show({});
-        for (const auto& [state, name] : kEntryKey) {
+        if (const std::string fields = canvas_.words.say(kEntryFields);
+            count == kEntryKey.size() && takeRoom(fields, 0))
+            at.x = write(fields, at, rows_.foot.right(), plain_, theme_.soft);
+        for (const auto& [state, name] : std::span(kEntryKey).first(count)) {
             drawEntry(words_, around(at + Point{plain_.size / 2, 0}, 0.9 * plain_.size, plain_.size),
                       {1, log.termAt(log.baseIndex() + 1), state}, {}, {});
             at.x = write(canvas_.words.say(name), at + Point{sample, 0}, rows_.foot.right(), plain_, theme_.soft);

@@ -130,8 +130,7 @@ private:
             return;
         const Font font{layout_.sizes.texts.least, Weight::regular};
         using Row = std::pair<std::optional<EntryState>, const char*>;
-        const std::array rows{Row(std::nullopt, QT_TRANSLATE_NOOP("text", "Entries: term, command")), Row(kEntryKey[0]),
-                              Row(kEntryKey[1]), Row(kEntryKey[2])};
+        const std::array rows{Row(std::nullopt, kEntryFields), Row(kEntryKey[0]), Row(kEntryKey[1]), Row(kEntryKey[2])};
         const double line = 1.25 * font.size;
         Size size{0, static_cast<double>(rows.size()) * line};
         for (const auto& [state, words] : rows)

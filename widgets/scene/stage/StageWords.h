@@ -11,6 +11,7 @@ namespace scene {
 Layer stageWords(const StageFacts& facts, const Frame& frame, const StageLayout& layout, const Division& division,
                  const Canvas& canvas);
 
+inline constexpr const char* kEntryFields = QT_TRANSLATE_NOOP("text", "Entries: term, command");
 /// The looks of an entry, with their names for a key.
 inline constexpr std::array<std::pair<EntryState, const char*>, 3> kEntryKey{
     {{EntryState::uncommitted, QT_TRANSLATE_NOOP("text", "not committed")},
