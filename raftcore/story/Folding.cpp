@@ -103,6 +103,8 @@ int importanceOf(Kind kind) {
 bool isRefusedForItsLog(const StoryStep& step) { return step.kind == Kind::noWinner && !step.commands.empty(); }
 
 int importanceOf(const StoryStep& step) {
+    if (step.text.source == kEndsJoint && step.kind == Kind::detail)
+        return importanceOf(Kind::committed);
     // A commit with more to say ends what an earlier step has left open.
     if (step.kind == Kind::committed && !step.text.next.empty())
         return importanceOf(Kind::stuck);
@@ -134,7 +136,8 @@ std::vector<int> importancesOf(const Steps& steps, const std::set<EventIndex>& k
                   : step.kind == Kind::leader   ? kSetsScene
                                                 : importanceOf(step);
         // Even a routine step is what the action before it was meant to show.
-        if (awaitsOutcome && lastOutcome && step.isOutcome() && step.kind != Kind::configuration)
+        if (awaitsOutcome && lastOutcome && step.isOutcome() && step.kind != Kind::configuration &&
+            step.text.source != kEndsJoint)
             own = std::max(own, kAnswersAction);
         awaitsOutcome = step.kind == Kind::action || (awaitsOutcome && !step.isOutcome());
         lastOutcome = step.isOutcome() ? std::optional(all.size()) : lastOutcome;
@@ -394,22 +397,16 @@ Steps withShortTexts(Steps steps) {
 
 // ---- Moments.
 
-/// The commit of a change says who votes from then on. The end of the joint phase stays a step only if somebody has
-/// acted or been elected since its beginning, for then it matters whose votes count.
-Steps withoutRoutineEndsOfJoint(const Steps& steps) {
-    Steps result;
-    std::optional<std::size_t> end;
+/// The end of a joint phase is a detail, unless somebody has acted or been elected since its beginning. Then it matters
+/// whose votes count.
+void markRoutineEndsOfJoint(Steps& steps) {
     bool isDisturbed = true;
-    for (const StoryStep& step : steps) {
-        if (step.text.source == kChangeCommitted && end && !isDisturbed)
-            result.erase(result.begin() + static_cast<std::ptrdiff_t>(*end));
-        if (step.text.source == kChangeCommitted || step.text.source == kBeginsJoint)
-            std::tie(end, isDisturbed) = std::pair(std::nullopt, step.text.source == kChangeCommitted);
-        end = step.text.source == kEndsJoint ? std::optional(result.size()) : end;
-        isDisturbed = isDisturbed || step.kind == Kind::action || step.kind == Kind::leader;
-        result.push_back(step);
+    for (StoryStep& step : steps) {
+        isDisturbed =
+            step.text.source != kBeginsJoint && (isDisturbed || step.kind == Kind::action || step.kind == Kind::leader);
+        if (step.text.source == kEndsJoint && !isDisturbed)
+            step.kind = Kind::detail;
     }
-    return result;
 }
 
 /// A read through the log needs no step for its commit, and nothing is told twice in a row.
@@ -580,7 +577,7 @@ std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
         // Majorities are counted among those voters from then on.
         if (lastChange && step.kind != Kind::standing)
             causes[i].insert(*lastChange);
-        if (step.text.source == kChangeCommitted || step.text.source == kEndsJoint)
+        if (step.text.source == kChangeCommitted || (step.text.source == kEndsJoint && step.kind != Kind::detail))
             lastChange = i;
         // An election is explained by what was done to the leader before.
         if (step.kind == Kind::leader) {
@@ -607,7 +604,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) 
     const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
     if (!std::all_of(steps.begin(), steps.end(), isMinor))
         std::erase_if(steps, isMinor);
-    steps = withoutRoutineEndsOfJoint(steps);
+    markRoutineEndsOfJoint(steps);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps)), steps, isSubject);
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(steps, end)));

@@ -409,7 +409,7 @@ TEST_F(StepsOfExports, AFigureSpellsOutTheCommandsOfNarrowEntries) {
     EXPECT_TRUE(has(written, "only the value of a command: partitions=1, partitions=2"));
 }
 
-TEST_F(StepsOfExports, AVideoSaysWhenAJointPhaseEnds) {
+TEST_F(StepsOfExports, TheEndOfAJointPhaseIsToldOnce) {
     open(raft::readScenario(R"({"format": "raftarium", "version": "1.5",
         "cluster": {"servers": 3, "options": {"jointConsensus": true}}, "actions": [{"do": "timeout", "server": 3},
             {"at": 100, "do": "submit", "server": 3, "command": "set x 1"}, {"at": 150, "do": "stop", "server": 2},
@@ -417,10 +417,19 @@ TEST_F(StepsOfExports, AVideoSaysWhenAJointPhaseEnds) {
              .value());
 
     const auto isEnd = [](const scene::SheetText& each) {
-        return each.main.ends_with("joint configuration, so it ends.");
+        return each.main.ends_with("joint configuration, so it ends.") || has({each.main}, "ends the joint");
     };
+    EXPECT_TRUE(has(texts(), "S3 ends the joint"));
+    EXPECT_FALSE(has(texts(), "S2 is stopped")) << "it is removed";
     EXPECT_EQ(std::ranges::count_if(gif().texts, isEnd), 1);
-    EXPECT_FALSE(has(texts(), "ends the joint") || has(texts(), "S2 is stopped")) << raft::listOf(texts(), "\n");
+
+    const raft::EventIndex commit = stepWith("The change is committed").moment.events;
+    const scene::ScriptPlan plan{.to = commit,
+                                 .title = "T",
+                                 .steps = {{stepWith("begins a joint").moment.events, {"A"}}, {commit, {"B"}}},
+                                 .adds = {}};
+    EXPECT_EQ(std::ranges::count_if(scene::scriptOf(source_->timeline(), plan, pictureWords()).texts, isEnd), 1)
+        << "also if there is no time for its step";
 }
 
 TEST_F(StepsOfExports, FaultsOfTwoKindsGetATitleThatNamesBoth) {
