@@ -11,6 +11,7 @@
 #include "widgets/export/dialog/ExportPresets.h"
 #include "widgets/scene/sheet/Svg.h"
 #include "widgets/shipped/Shipped.h"
+#include "widgets/text/Catalogue.h"
 
 #include <gtest/gtest.h>
 
