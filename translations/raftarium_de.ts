@@ -29412,10 +29412,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 ist eingefroren und hält sich noch für den Leader.</translation>
     </message>
     <message>
-        <source>%1 has not heard of that, and still acts as leader.</source>
-        <translation>%1 weiß nichts davon und handelt weiter als Leader.</translation>
-    </message>
-    <message>
         <source>%1 gets commands, and stores them as %2.</source>
         <translation>%1 bekommt Befehle und speichert sie als %2.</translation>
     </message>
@@ -30325,11 +30321,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Eine Wahl beginnt.</translation>
     </message>
     <message>
-        <source>That took %1 elections.</source>
-        <extracomment>The number is 2 or more</extracomment>
-        <translation>Dafür waren %1 Wahlen nötig.</translation>
-    </message>
-    <message>
         <source>Snapshots in Raft</source>
         <translation>Snapshots in Raft</translation>
     </message>
@@ -31160,8 +31151,38 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Schmale Einträge zeigen nur den Wert eines Befehls: %1.</translation>
     </message>
     <message>
-        <source>Both majorities hold the joint configuration, so it ends.</source>
-        <translation>Beide Mehrheiten haben die gemeinsame Konfiguration, also endet sie.</translation>
+        <source>%1 wins term %2.</source>
+        <translation>%1 gewinnt Term %2.</translation>
+    </message>
+    <message>
+        <source>One cut link causes election after election</source>
+        <translation>Eine getrennte Verbindung löst Wahl um Wahl aus</translation>
+    </message>
+    <message>
+        <source>Both majorities hold the joint configuration, so %1 appends the new one.</source>
+        <translation>Beide Mehrheiten haben die gemeinsame Konfiguration, also hängt %1 die neue an.</translation>
+    </message>
+    <message>
+        <source>%1 has not heard of term %2, and still acts as leader.</source>
+        <translation>%1 hat von Term %2 nichts erfahren und handelt weiter als Leader.</translation>
+    </message>
+    <message>
+        <source>Term %1 had no winner.</source>
+        <translation>Term %1 hatte keinen Gewinner.</translation>
+    </message>
+    <message>
+        <source>%1 earlier elections had no winner.</source>
+        <extracomment>The number is 2 or more</extracomment>
+        <translation>%1 frühere Wahlen hatten keinen Gewinner.</translation>
+    </message>
+    <message>
+        <source>After a failed election, %1 wins term %2.</source>
+        <translation>Nach einer erfolglosen Wahl gewinnt %1 Term %2.</translation>
+    </message>
+    <message>
+        <source>After %3 failed elections, %1 wins term %2.</source>
+        <extracomment>The last number is 2 or more</extracomment>
+        <translation>Nach %3 erfolglosen Wahlen gewinnt %1 Term %2.</translation>
     </message>
 </context>
 </TS>

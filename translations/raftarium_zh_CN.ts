@@ -29380,10 +29380,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 已暂停，仍以为自己是领导者。</translation>
     </message>
     <message>
-        <source>%1 has not heard of that, and still acts as leader.</source>
-        <translation>%1 还不知道，仍以领导者的身份行事。</translation>
-    </message>
-    <message>
         <source>%1 gets commands, and stores them as %2.</source>
         <translation>%1 收到几条命令，把它们存为 %2。</translation>
     </message>
@@ -30293,11 +30289,6 @@ Click to go to the event that wrote it.</source>
         <translation>选举开始。</translation>
     </message>
     <message>
-        <source>That took %1 elections.</source>
-        <extracomment>The number is 2 or more</extracomment>
-        <translation>这一共用了 %1 次选举。</translation>
-    </message>
-    <message>
         <source>Snapshots in Raft</source>
         <translation>Raft 中的快照</translation>
     </message>
@@ -31128,8 +31119,38 @@ Click to go to the event that wrote it.</source>
         <translation>较窄的条目只显示命令的值：%1。</translation>
     </message>
     <message>
-        <source>Both majorities hold the joint configuration, so it ends.</source>
-        <translation>两个多数派都已持有联合配置，于是它结束。</translation>
+        <source>%1 wins term %2.</source>
+        <translation>%1 赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>One cut link causes election after election</source>
+        <translation>一条链路断开，选举接连不断</translation>
+    </message>
+    <message>
+        <source>Both majorities hold the joint configuration, so %1 appends the new one.</source>
+        <translation>两个多数派都已持有联合配置，于是 %1 追加新配置。</translation>
+    </message>
+    <message>
+        <source>%1 has not heard of term %2, and still acts as leader.</source>
+        <translation>%1 还不知道任期 %2，仍以领导者身份行事。</translation>
+    </message>
+    <message>
+        <source>Term %1 had no winner.</source>
+        <translation>任期 %1 无人获胜。</translation>
+    </message>
+    <message>
+        <source>%1 earlier elections had no winner.</source>
+        <extracomment>The number is 2 or more</extracomment>
+        <translation>之前的 %1 次选举都无人获胜。</translation>
+    </message>
+    <message>
+        <source>After a failed election, %1 wins term %2.</source>
+        <translation>一次选举失败后，%1 赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>After %3 failed elections, %1 wins term %2.</source>
+        <extracomment>The last number is 2 or more</extracomment>
+        <translation>%3 次选举失败后，%1 赢得任期 %2。</translation>
     </message>
 </context>
 </TS>

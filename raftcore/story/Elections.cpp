@@ -36,13 +36,9 @@ static void tellStepDown(const Telling& telling, Term led) {
     else if (telling.reason(Reason::leaderRemoved))
         telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 is no longer a voter, and steps down."));
     else if (term > led && telling.host->knows(part::kCurrentTerm) && isOldRequest)
-        telling.tellOfHost(
-            StoryKind::stepsDown,
-            QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from a late request for its vote, and steps down."),
-            {number(term)});
+        telling.tellOfHost(StoryKind::stepsDown, kHearsOfTermLate, {number(term)});
     else if (term > led && telling.host->knows(part::kCurrentTerm))
-        telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down."),
-                           {number(term)});
+        telling.tellOfHost(StoryKind::stepsDown, kHearsOfTerm, {number(term)});
     else if (telling.host->diskState == DiskState::full)
         telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 steps down, because its disk is full."));
     else
@@ -151,7 +147,7 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
         else if (isByHand || !ignored_.contains(id))
             telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id});
         ++attempts_;
-        term_ = term;
+        termBefore_ = std::exchange(term_, term);
         candidates_ = {};
         candidates_.insert(id);
         isDefeatTold_ = isSplit_ = false;
@@ -269,19 +265,14 @@ void Elections::checkDefeat(const Telling& telling) {
     telling.tell(StoryKind::noWinner, std::move(text), serversWith(0, candidates_));
 }
 
-Text victoryText(const Cluster& cluster, ServerId leader, const ServerSet& voters, std::size_t attempts) {
+Text victoryText(const Cluster& cluster, ServerId leader, const ServerSet& voters) {
     const std::vector<std::string> arguments{
         cluster.nameOf(leader), number(cluster.server(leader).persistent.currentTerm), serverNames(voters, cluster)};
     if (!cluster.findHost(leader)->knows(part::kCurrentTerm))
         return {QT_TRANSLATE_NOOP("text", "%1 becomes leader."), arguments};
     if (voters.empty())
         return {QT_TRANSLATE_NOOP("text", "%1 becomes leader in term %2."), arguments};
-    Text text = counted(voters.size(), kWinsWithVote, kWinsWithVotes, arguments);
-    if (attempts > 1) {
-        //: The number is 2 or more
-        addSentences(text, {QT_TRANSLATE_NOOP("text", "That took %1 elections."), {number(attempts)}});
-    }
-    return text;
+    return counted(voters.size(), kWinsWithVote, kWinsWithVotes, arguments);
 }
 
 void Elections::win(const Telling& telling, const Seen& before) {
@@ -293,16 +284,19 @@ void Elections::win(const Telling& telling, const Seen& before) {
     voters.erase(state.id);
     if (telling.host->isGuest())
         voters = {};
-    Text text = victoryText(telling.cluster, state.id, voters, term == term_ && knowsAttempts_ ? attempts_ : 1);
+    Text text = victoryText(telling.cluster, state.id, voters);
     for (const Host& other : telling.cluster.hosts()) {
         // A log can lack the line in which the old leader steps down.
         const bool isKnown = !other.isGuest() || telling.cluster.isLive();
         if (leads(other) && isKnown && other.server.state().persistent.currentTerm < term)
-            addSentences(text, {other.paused
-                                    ? QT_TRANSLATE_NOOP("text", "%1 is paused, and still believes that it leads.")
-                                    : QT_TRANSLATE_NOOP("text", "%1 has not heard of that, and still acts as leader."),
-                                {telling.cluster.nameOf(other.id())}});
+            addSentences(text,
+                         {other.paused ? QT_TRANSLATE_NOOP("text", "%1 is paused, and still believes that it leads.")
+                                       : kStillActsAsLeader,
+                          {telling.cluster.nameOf(other.id()), number(term)}});
     }
+    if (term == term_ && knowsAttempts_ && attempts_ > 1)
+        addSentences(text, attempts_ == 2 ? Text(kNoWinnerBefore, {number(termBefore_)})
+                                          : Text(kNoWinnersBefore, {number(attempts_ - 1)}));
     telling.tell(StoryKind::leader, std::move(text), serversWith(state.id, voters));
     attempts_ = 0;
     won_ = std::max(won_, term);

@@ -10,7 +10,7 @@
 namespace raft::story {
 
 /// "S1 wins term 4 with the votes of S4 and S5." `voters` are the others who voted for it, as far as they are known.
-Text victoryText(const Cluster& cluster, ServerId leader, const ServerSet& voters, std::size_t attempts = 1);
+Text victoryText(const Cluster& cluster, ServerId leader, const ServerSet& voters);
 
 class Elections {
 public:
@@ -42,6 +42,7 @@ private:
     /// The latest term in which somebody campaigned who could win, who did, and how many such terms there were since
     /// the last leader.
     Term term_ = 0;
+    Term termBefore_ = 0;
     /// The latest term that was won. A server that has lost its disk can campaign for an earlier one.
     Term won_ = 0;
     ServerSet candidates_;

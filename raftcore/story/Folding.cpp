@@ -25,6 +25,14 @@ constexpr const char* kOneCommitted = QT_TRANSLATE_NOOP("text", "A client sends 
 constexpr const char* kSomeCommitted = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and they are committed.");
 constexpr const char* kAreDropped = QT_TRANSLATE_NOOP("text", "The messages from %1 to %2 are dropped.");
 constexpr const char* kSeveralCrash = QT_TRANSLATE_NOOP("text", "%1 crash.");
+constexpr const char* kWins = QT_TRANSLATE_NOOP("text", "%1 wins term %2.");
+constexpr const char* kWinsAfterFailure = QT_TRANSLATE_NOOP("text", "After a failed election, %1 wins term %2.");
+//: The last number is 2 or more
+constexpr const char* kWinsAfterFailures = QT_TRANSLATE_NOOP("text", "After %3 failed elections, %1 wins term %2.");
+constexpr const char* kTimesOutWithVote =
+    QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the vote of %3.");
+constexpr const char* kTimesOutWithVotes =
+    QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the votes of %3.");
 constexpr const char* kBeginsJointInShort = QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration.");
 
 /// The last step of a run, about the servers and commands of them all, and without a text.
@@ -174,9 +182,9 @@ void addTimeout(StoryStep& victory, const StoryStep& attempt) {
         victory.servers.front() != attempt.servers.front())
         return;
     if (text.source == kWinsWithVote)
-        text.source = QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the vote of %3.");
+        text.source = kTimesOutWithVote;
     else if (text.source == kWinsWithVotes)
-        text.source = QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the votes of %3.");
+        text.source = kTimesOutWithVotes;
 }
 
 /// Whether somebody has begun one of the elections that these steps end with.
@@ -204,6 +212,24 @@ Steps withoutAttempts(const Steps& steps) {
         isWonLater = step.kind == Kind::leader || (isWonLater && step.kind != Kind::action);
     }
     std::reverse(result.begin(), result.end());
+    return result;
+}
+
+/// The story says after each action who cannot win. Once is enough, until the server has been in a won election.
+Steps withoutRepeatedFailures(const Steps& steps) {
+    Steps result;
+    ServerSet hopeless;
+    for (const StoryStep& step : steps) {
+        const bool isByHand = !result.empty() && result.back().event == step.event;
+        if (step.kind != Kind::noMajority || isByHand || !hopeless.contains(step.servers.front()))
+            result.push_back(step);
+        for (const ServerId id : step.servers) {
+            if (step.kind == Kind::noMajority)
+                hopeless.insert(id);
+            else if (step.kind == Kind::leader || step.kind == Kind::caughtUp)
+                hopeless.erase(id);
+        }
+    }
     return result;
 }
 
@@ -376,7 +402,32 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
 
 // ---- Sentences.
 
-/// Leaves out what an earlier action has said, and an aside that would stand before the news.
+bool isVictory(const Text& text) {
+    return text.source == kWinsWithVote || text.source == kWinsWithVotes || text.source == kTimesOutWithVote ||
+           text.source == kTimesOutWithVotes;
+}
+
+/// Leaves out the names of the voters, which the picture shows.
+void shortenVictory(Text& text) {
+    if (isVictory(text) || text.source == kWinsAfterFailure || text.source == kWinsAfterFailures)
+        text.source = kWins;
+}
+
+/// Elections without a winner explain why a term is skipped. They come before the victory, unless they are told.
+void placeFailedElections(Text& victory, bool areTold) {
+    const auto failed = std::find_if(victory.next.begin(), victory.next.end(), [](const Text& each) {
+        return each.source == kNoWinnerBefore || each.source == kNoWinnersBefore;
+    });
+    if (failed == victory.next.end() || !isVictory(victory))
+        return;
+    if (!areTold) {
+        victory.source = failed->source == kNoWinnerBefore ? kWinsAfterFailure : kWinsAfterFailures;
+        victory.arguments.back() = failed->arguments.front();
+    }
+    victory.next.erase(failed);
+}
+
+/// Leaves out what an earlier step has said, and an aside that would stand before the news.
 Steps withShortTexts(Steps steps) {
     bool areVotersNamed = false;
     for (std::size_t i = 0; i < steps.size(); ++i) {
@@ -387,6 +438,7 @@ Steps withShortTexts(Steps steps) {
             text.source = kBeginsJointInShort;
         if (text.next.size() > 1 && text.next.front().source == kKeptOnDisk)
             text.next.erase(text.next.begin());
+        placeFailedElections(text, i > 0 && steps[i - 1].kind == Kind::noWinner);
         // The step of the read says the same in plain words.
         if (steps[i].kind == Kind::violation && i > 0 && steps[i - 1].kind == Kind::read &&
             steps[i - 1].event == steps[i].event && !steps[i - 1].text.next.empty())
@@ -604,6 +656,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) 
     const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
     if (!std::all_of(steps.begin(), steps.end(), isMinor))
         std::erase_if(steps, isMinor);
+    steps = withoutRepeatedFailures(steps);
     markRoutineEndsOfJoint(steps);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps)), steps, isSubject);
@@ -626,6 +679,9 @@ Text briefTextOf(const StoryStep& step) {
             return (each.source == kKeepsMajority && !isOfSeveral) ||
                    (isLong && (each.source == kNotHeld || each.source == kReachesOnly || each.source == kLacks));
         });
+    if (!text.next.empty())
+        shortenVictory(text);
+    std::for_each(text.next.begin(), text.next.end(), shortenVictory);
     return text;
 }
 
@@ -635,12 +691,55 @@ bool tellsSendingAndCommit(const StoryStep& step) {
 
 Text sendingOf(const StoryStep& step) { return {kSent, step.text.arguments}; }
 
-Text mentionOf(const StoryStep& step, bool isAlone) {
-    const bool keepsAsides = step.kind == Kind::leader || (step.text.source == kSeveralCrash && isAlone);
-    Text text = keepsAsides ? briefTextOf(step) : firstSentenceOf(step.text);
+Text stepDownOf(const StoryStep& step) {
+    const bool beginsSo = step.text.source == kHearsOfTerm || step.text.source == kHearsOfTermLate;
+    return beginsSo && !step.text.next.empty() ? firstSentenceOf(step.text) : Text();
+}
+
+Text shortestTextOf(const StoryStep& step) {
+    Text text = firstSentenceOf(step.text);
+    if (step.kind == Kind::lost)
+        return briefTextOf(step);
+    if (tellsSendingAndCommit(step))
+        return {text.source == kOneCommitted ? QT_TRANSLATE_NOOP("text", "%1 is committed.")
+                                             : QT_TRANSLATE_NOOP("text", "%1 are committed."),
+                {text.arguments[1]}};
+    if (text.source == kBeginsJoint || text.source == kBeginsJointInShort)
+        return {kBeginsJointInShort, text.arguments};
+    if (text.source == kEndsJoint)
+        return {QT_TRANSLATE_NOOP("text", "Both majorities hold the joint configuration, so %1 appends the new one."),
+                text.arguments};
+    if (step.kind == Kind::leader) {
+        // The victory can follow a timeout by hand, or the old leader's stepping down.
+        shortenVictory(text);
+        const std::vector<Text> later = briefTextOf(step).next;
+        const auto victory =
+            std::find_if(later.begin(), later.end(), [](const Text& each) { return each.source == kWins; });
+        return victory == later.end() ? text : *victory;
+    }
+    const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
+    if (step.kind != Kind::action && text.source != kChangeCommitted && !isSending)
+        return {};
     // The logs show these entries, so they need a word.
     for (const Text& each : step.text.next) {
         if (each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort)
+            addSentences(text, each);
+    }
+    return text;
+}
+
+Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
+    const bool isRefusal = step.kind == Kind::command && !step.commands.empty() && step.commands.front().index == 0;
+    if (isRefusal || (step.text.source == kSeveralCrash && isAlone))
+        return briefTextOf(step);
+    Text text = shortestTextOf(step);
+    if (text.empty())
+        text = firstSentenceOf(step.text);
+    const bool hasTwoLeaders = isAlone && (next.kind == Kind::committed || next.kind == Kind::command ||
+                                           next.kind == Kind::stuck || next.kind == Kind::lost);
+    // The picture shows the second crown, so it needs a word.
+    for (const Text& each : step.kind == Kind::leader ? step.text.next : std::vector<Text>()) {
+        if (each.source == kStillActsAsLeader && hasTwoLeaders && stepDownOf(next).empty())
             addSentences(text, each);
     }
     return text;
@@ -651,6 +750,9 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
     Text standing = standingOf(end);
     if (standing.empty() || end.eventCount() == 0 || std::any_of(steps.begin(), steps.end(), isViolation) ||
         (!steps.empty() && steps.back().event + 1 >= end.eventCount()))
+        return;
+    if (const Text first = firstSentenceOf(standing);
+        !steps.empty() && std::count(steps.back().text.next.begin(), steps.back().text.next.end(), first) > 0)
         return;
     const auto hasAllCommitted = [&end](const Host& host) {
         const Log& log = host.server.state().persistent.log;

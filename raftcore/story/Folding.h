@@ -23,9 +23,14 @@ Text briefTextOf(const StoryStep& step);
 bool tellsSendingAndCommit(const StoryStep& step);
 /// The first half of that sentence, for the time while the commands travel.
 Text sendingOf(const StoryStep& step);
-/// What is said of a step that has no picture of its own, and begins the text of the next one. If further steps come
+/// The first sentence of a step that begins with a leader's stepping down, and goes on. Empty for other steps.
+Text stepDownOf(const StoryStep& step);
+/// The fewest words for a step that changes the picture for good, such as an action, a commit or a new leader. Empty
+/// for other steps.
+Text shortestTextOf(const StoryStep& step);
+/// What is said of a step that has no picture of its own, and begins the text of `next`. If further steps come
 /// between, what it says about the cluster may no longer hold.
-Text mentionOf(const StoryStep& step, bool isAlone);
+Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone);
 
 /// Adds how things stand at the end, unless the last step has said all that matters.
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end);

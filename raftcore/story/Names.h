@@ -28,6 +28,14 @@ inline constexpr const char* kHearsNoLeader =
     QT_TRANSLATE_NOOP("text", "%1 hears from no leader, and asks for votes in term %2.");
 inline constexpr const char* kWinsWithVote = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.");
 inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3.");
+inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down.");
+inline constexpr const char* kHearsOfTermLate =
+    QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from a late request for its vote, and steps down.");
+inline constexpr const char* kStillActsAsLeader =
+    QT_TRANSLATE_NOOP("text", "%1 has not heard of term %2, and still acts as leader.");
+inline constexpr const char* kNoWinnerBefore = QT_TRANSLATE_NOOP("text", "Term %1 had no winner.");
+//: The number is 2 or more
+inline constexpr const char* kNoWinnersBefore = QT_TRANSLATE_NOOP("text", "%1 earlier elections had no winner.");
 inline constexpr const char* kVotesSplit =
     QT_TRANSLATE_NOOP("text", "The votes of term %1 split %2 between %3, so nobody has a majority.");
 inline constexpr const char* kNotHeld = QT_TRANSLATE_NOOP("text", "The new leader does not hold %1.");

@@ -144,6 +144,14 @@ static bool hasMixedFaults(const std::vector<Action>& actions) {
            std::any_of(actions.begin(), actions.end(), isOfNetwork);
 }
 
+static bool hasOnlyOneCut(const std::vector<Action>& actions) {
+    const auto isFault = [](const Action& each) {
+        return each.is<action::Cut, action::Partition, action::Stop, action::Pause>();
+    };
+    return std::count_if(actions.begin(), actions.end(), isFault) == 1 &&
+           std::find_if(actions.begin(), actions.end(), isFault)->is<action::Cut>();
+}
+
 Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& actions) {
     const Search run{steps};
     if (Text title = titleOfRareThings(run, actions); !title.empty())
@@ -171,6 +179,9 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
         return QT_TRANSLATE_NOOP("text", "Reading from a Raft cluster");
     if (hasMixedFaults(actions))
         return QT_TRANSLATE_NOOP("text", "Raft when servers and links fail");
+    if (nextLeader != steps.end() && run.follows(std::next(nextLeader), StoryKind::leader) && hasOnlyOneCut(actions) &&
+        !std::any_of(fault, steps.end(), isByHand))
+        return QT_TRANSLATE_NOOP("text", "One cut link causes election after election");
     if (run.first(StoryKind::stuck) < nextLeader && noMajority < nextLeader)
         return QT_TRANSLATE_NOOP("text", "Without a majority, no commit and no election");
     if (run.follows(noMajority, StoryKind::stepsDown))

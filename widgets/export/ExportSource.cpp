@@ -48,6 +48,14 @@ ExportSource::make(const raft::Scenario& scenario, const ExportSettings& setting
     return source;
 }
 
+/// A Chinese character is as wide as two letters.
+static std::size_t lettersOf(const std::string& text) {
+    std::size_t letters = 0;
+    for (const QChar each : QString::fromStdString(text))
+        letters += each.script() == QChar::Script_Han ? 2 : 1;
+    return letters;
+}
+
 raft::Index widthOfLogs(const raft::Cluster& cluster) {
     constexpr raft::Index kLongestMeasured = 12;
     constexpr std::size_t kLettersOfEntry = 4;
@@ -56,7 +64,7 @@ raft::Index widthOfLogs(const raft::Cluster& cluster) {
         const raft::Log& log = host.server.state().persistent.log;
         std::size_t letters = kLettersOfEntry;
         for (raft::Index index = log.baseIndex() + 1; index <= std::min(log.lastIndex(), kLongestMeasured); ++index)
-            letters = std::max(letters, scene::shortCommand(log.at(index)).size());
+            letters = std::max(letters, lettersOf(scene::shortCommand(log.at(index))));
         widest = std::max(widest, (log.lastIndex() * letters + kLettersOfEntry - 1) / kLettersOfEntry);
     }
     return widest;
@@ -387,7 +395,7 @@ scene::SheetState ExportSource::stillState(const raft::Moment& moment) const {
 /// A step of the story is about its event. What an author's caption is about can only be guessed.
 scene::Arrows ExportSource::arrowsAt(const raft::Moment& moment) const {
     if (const ExportedStep* step = stepAt(moment); step && step->isOfStory)
-        return scene::Arrows::ofLastEvent;
+        return step->isStanding ? scene::Arrows::none : scene::Arrows::ofLastEvent;
     const QString text = QString::fromStdString(captionAt(moment));
     const QString heartbeat = QString::fromStdString(pictureWords().say("heartbeat"));
     const bool showsAll = text.toStdString() == title() || text.contains(heartbeat, Qt::CaseInsensitive) ||
@@ -500,6 +508,10 @@ scene::Sheet ExportSource::frame(const scene::VideoScript& video, std::size_t nu
         true, {}, other ? stretch(std::min(video.from, other->from), other->to) : stretch(video.from, video.to)};
     state.hidden = other ? &other->hidden : &video.hidden;
     state.isSettled = shown.isSettled;
+    // Messages that stop in mid-air would seem to belong to the outcome.
+    const ExportedStep* step = stepAt(momentOf(video, number));
+    state.hidesMessages =
+        step && step->isOfStory && !video.steps.empty() && shown.text == video.texts.size() && shown.isSettled;
     scene::SheetLook own = look;
     if (shown.text > 0 && shown.text <= video.views.size())
         own.options.lesson = video.views[shown.text - 1];

@@ -44,6 +44,10 @@ struct ExportedStep {
     /// As in `scene::ScriptStep`.
     std::string sending{};
     std::string brief{};
+    std::string shortest{};
+    std::string stepDown{};
+    /// Whether it only says how things stand, and so is about no message.
+    bool isStanding = false;
 
     [[nodiscard]] bool isShown() const { return tick.value_or(isProposed); }
 };

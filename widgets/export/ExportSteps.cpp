@@ -63,6 +63,15 @@ bool endsTwice(const Story& story, const std::set<raft::EventIndex>& kept) {
            !kept.contains(story.back().event) && story[story.size() - 2].isOutcome();
 }
 
+/// Whether an action, a command or a new leader comes after all that a shortened story tells before its last step.
+bool skipsToEnd(const Story& shortened, const Story& whole) {
+    using Kind = raft::StoryKind;
+    return shortened.size() > 1 && std::ranges::any_of(whole, [&](const raft::StoryStep& each) {
+               return each.event > shortened[shortened.size() - 2].event &&
+                      (each.kind == Kind::command || !raft::shortestTextOf(each).empty());
+           });
+}
+
 /// A scene of more than five actions gets two more, if its logs leave room for them on a page.
 std::size_t mostPanelsOf(ExportSource& source, raft::BranchId branch) {
     const raft::Cluster end = source.timeline().history(branch).stateAfter(exportedPartOf(source, branch).second);
@@ -86,39 +95,82 @@ void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, cons
     raft::shortenForPictures(story, room, kept);
 }
 
-/// Actions and new leaders must not vanish between two pictures. So a step begins with those before it that had no
-/// room, unless the author has decided about them.
-void addMissingActions(ExportSource& source, raft::BranchId branch, const Story& story, ExportedSteps& steps) {
+constexpr std::size_t kMostMissing = 3;
+
+using Missing = std::vector<const raft::StoryStep*>;
+
+/// Of many steps without a picture, only the actions and the last leader are named.
+Missing worthNaming(Missing missing, const raft::StoryStep& next) {
     using Kind = raft::StoryKind;
-    constexpr std::size_t kMostMissing = 3;
-    std::vector<const raft::StoryStep*> missing;
+    const auto isLeader = [](const raft::StoryStep* each) { return each->kind == Kind::leader; };
+    const auto last = std::find_if(missing.rbegin(), missing.rend(), isLeader);
+    const raft::StoryStep* leader = last == missing.rend() ? nullptr : *last;
+    if (missing.size() > kMostMissing)
+        std::erase_if(missing, [&](const auto* each) { return each != leader && isLeader(each); });
+    if (missing.size() > kMostMissing)
+        std::erase_if(missing, [&](const auto* each) { return each != leader && each->kind != Kind::action; });
+    if (missing.size() > kMostMissing + 1)
+        std::erase_if(missing, [&](const auto* each) { return each != leader; });
+    // How things stand names the leader, if there is one.
+    if (next.kind == Kind::standing && !next.text.arguments.empty() && !missing.empty() && missing.back() == leader)
+        missing.pop_back();
+    return missing;
+}
+
+/// Lets the text of a step begin with those before it.
+void addMentions(const Missing& missing, const raft::StoryStep& step, ExportedStep& listed) {
+    if (missing.empty() || listed.isCaption)
+        return;
+    raft::Text text;
+    for (const raft::StoryStep* each : missing)
+        raft::addSentences(text, raft::mentionOf(*each, step, missing.size() == 1));
+    raft::addSentences(text, raft::briefTextOf(step));
+    listed.text = pictureWords().say(text);
+}
+
+/// A video has time for a few words at the step's own moment.
+void proposeInPassing(const raft::StoryStep& step, const raft::StoryStep& next, ExportedStep& listed) {
+    listed.text = listed.brief = listed.shortest = pictureWords().say(raft::mentionOf(step, next, false));
+    listed.sending.clear();
+    listed.stepDown.clear();
+    listed.isProposed = true;
+    listed.rank = 1;
+}
+
+/// Actions and new leaders must not vanish between two pictures. So those that had no room are named, unless the author
+/// has decided about them.
+void addMissingSteps(ExportSource& source, raft::BranchId branch, const Story& story, StepsFor use,
+                     ExportedSteps& steps) {
+    using Kind = raft::StoryKind;
+    const auto listingOf = [&](const raft::StoryStep& step) -> ExportedStep& {
+        return *std::ranges::find(steps, raft::Moment{branch, step.event + 1, 0}, &ExportedStep::moment);
+    };
+    Missing missing;
     bool hasBegun = false;
     for (const raft::StoryStep& step : story) {
-        ExportedStep& listed =
-            *std::ranges::find(steps, raft::Moment{branch, step.event + 1, 0}, &ExportedStep::moment);
-        const std::optional<bool> tick = source.tickAt(listed.moment);
+        ExportedStep& listed = listingOf(step);
+        // The proposal for a video is made without the author's ticks.
+        const std::optional<bool> tick = use == StepsFor::video ? std::nullopt : source.tickAt(listed.moment);
         if (!tick.value_or(listed.isProposed)) {
-            const bool isCommand = step.kind == Kind::command || raft::tellsSendingAndCommit(step) ||
-                                   (step.kind == Kind::committed && missing.size() < kMostMissing);
-            if (!tick && (step.kind == Kind::action || ((isCommand || step.kind == Kind::leader) && hasBegun)))
+            const bool isKept = step.kind == Kind::command || !raft::shortestTextOf(step).empty() ||
+                                (step.kind == Kind::committed && missing.size() < kMostMissing);
+            if (!tick && (step.kind == Kind::action || (isKept && hasBegun)))
                 missing.push_back(&step);
+            hasBegun = hasBegun || !missing.empty();
             continue;
         }
         // Before "The change is committed", a command would be taken for that change. It waits for the next picture.
-        std::vector<const raft::StoryStep*> later;
-        if (step.kind == Kind::configuration && &step != &story.back()) {
+        Missing later;
+        if (step.kind == Kind::configuration && &step != &story.back() && use != StepsFor::video) {
             const auto isArrival = [](const raft::StoryStep* each) { return each->kind == Kind::command; };
             std::ranges::copy_if(missing, std::back_inserter(later), isArrival);
             std::erase_if(missing, isArrival);
         }
-        if (!listed.isCaption && !missing.empty() && missing.size() <= kMostMissing) {
-            raft::Text text;
-            for (const raft::StoryStep* each : missing)
-                raft::addSentences(text, raft::mentionOf(*each, missing.size() == 1));
-            raft::addSentences(text, raft::briefTextOf(step));
-            listed.text = listed.brief = pictureWords().say(text);
-            listed.sending.clear();
-        }
+        missing = worthNaming(missing, step);
+        for (const raft::StoryStep* each : use == StepsFor::video ? missing : Missing())
+            proposeInPassing(*each, step, listingOf(*each));
+        if (use != StepsFor::video)
+            addMentions(missing, step, listed);
         missing = std::move(later);
         hasBegun = true;
     }
@@ -132,12 +184,23 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     raft::shorten(story, kMostListed, kept);
     Story proposed = story;
     raft::shorten(proposed, static_cast<std::size_t>(std::lround(kUsualSteps * sizeOfScene(source, branch))), kept);
+    if (skipsToEnd(proposed, story))
+        kept.insert(proposed.back().event);
+    Story unaided = proposed;
+    if (use == StepsFor::figure)
+        shortenForFigure(unaided, kept, {}, mostPanelsOf(source, branch));
     for (const ExportedStep& caption : steps)
         kept.insert(caption.moment.events - 1);
-    if (use == StepsFor::figure)
+    // Other words for a panel must not change which panels there are.
+    const auto rewords = [&unaided](const ExportedStep& caption) {
+        return std::ranges::count(unaided, caption.moment.events - 1, &raft::StoryStep::event) > 0;
+    };
+    if (std::ranges::all_of(steps, rewords))
+        proposed = std::move(unaided);
+    else if (use == StepsFor::figure)
         shortenForFigure(proposed, kept, steps, mostPanelsOf(source, branch));
     std::map<raft::EventIndex, std::size_t> ranks;
-    if (endsTwice(proposed, kept)) {
+    if (endsTwice(proposed, kept) && !skipsToEnd(proposed, story)) {
         ranks[proposed.back().event] = 1;
         proposed.pop_back();
     }
@@ -151,14 +214,22 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
             listed->isProposed = proposes && ranks.contains(step.event);
             listed->rank = listed->isProposed ? ranks[step.event] : 0;
             listed->brief = pictureWords().say(raft::briefTextOf(step));
+            listed->stepDown = pictureWords().say(raft::stepDownOf(step));
+            // The election that a run begins with only sets the scene.
+            if (&step != &story.front() || step.kind == raft::StoryKind::action)
+                listed->shortest = pictureWords().say(raft::shortestTextOf(step));
+            // The outcome stays longest, and whole.
+            if (listed->isProposed && step.event == proposed.back().event)
+                listed->shortest = listed->brief;
         }
+        listed->isStanding = step.kind == raft::StoryKind::standing && !listed->isCaption;
         listed->isOfStory = proposes || !listed->isCaption;
         if (listed->isOfStory && raft::tellsSendingAndCommit(step))
             listed->sending = listed->isCaption ? listed->text : pictureWords().say(raft::sendingOf(step));
         listed->isTurn = proposes && step.event == turn;
     }
     if (proposes)
-        addMissingActions(source, branch, story, steps);
+        addMissingSteps(source, branch, story, use, steps);
     std::ranges::stable_sort(steps, {}, [](const ExportedStep& each) { return each.moment.events; });
 }
 

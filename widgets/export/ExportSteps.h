@@ -6,8 +6,8 @@
 /// Which moments of a run get a picture of their own. Every export of a run takes its steps from here.
 namespace raftarium {
 
-/// What the steps are for. A figure has room for fewer.
-enum class StepsFor : std::uint8_t { slides, figure };
+/// What the steps are for. A figure has room for fewer, and a video can show one in passing.
+enum class StepsFor : std::uint8_t { slides, figure, video };
 
 /// The author's captions and the steps of the folded story, by branch and moment, whether they are shown or not. From
 /// now on, the source draws these moments as steps.

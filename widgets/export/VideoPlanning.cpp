@@ -81,7 +81,8 @@ scene::ScriptPlan proposedPlan(ExportSource& source, const ExportSettings& setti
     plan.adds = hasOnlyCaptions ? scene::ScriptAdds::whatCaptionsOmit : scene::ScriptAdds::opening;
     for (const ExportedStep& step : steps) {
         if (!hasOnlyCaptions && isHere(step) && step.isProposed && !step.text.empty())
-            plan.steps.push_back({step.moment.events, {step.text}, step.rank, step.sending, step.brief});
+            plan.steps.push_back(
+                {step.moment.events, {step.text}, step.rank, step.sending, step.brief, step.shortest, step.stepDown});
     }
     plan.from = source.from();
     plan.to = source.to();
@@ -119,7 +120,7 @@ void proposeTold(ExportSource& source, const std::vector<scene::ScriptStep>& tol
 /// The author's ticks add and remove just their own steps, so the program's proposal is made first.
 raft::Expected<scene::VideoScript> tickedScript(ExportSource& source, const ExportSettings& settings, int rate,
                                                 const ExportProgress& progress) {
-    auto steps = listedSteps(source, progress);
+    auto steps = listedSteps(source, progress, StepsFor::video);
     if (!steps)
         return tl::unexpected(steps.error());
     const auto goesOn = [&] { return progress(0); };
@@ -135,7 +136,7 @@ raft::Expected<scene::VideoScript> tickedScript(ExportSource& source, const Expo
         if (step.moment != source.moment(step.moment.events) || step.text.empty())
             continue;
         if (step.isShown())
-            plan.steps.push_back({step.moment.events, {step.text}, 0, step.sending});
+            plan.steps.push_back({step.moment.events, {step.text}, 0, step.sending, {}, {}, step.stepDown});
         else if (step.isProposed && step.isOfStory)
             plan.unticked.push_back(step.moment.events);
     }
@@ -269,7 +270,7 @@ raft::Expected<scene::VideoScript> videoOf(ExportSource& source, const ExportSet
 
 static raft::Expected<ExportedSteps> stepsAsTold(ExportSource& source, const ExportSettings& settings, bool hasAllTime,
                                                  const ExportProgress& progress) {
-    auto steps = listedSteps(source, progress);
+    auto steps = listedSteps(source, progress, StepsFor::video);
     if (!steps)
         return steps;
     scene::ScriptPlan plan = proposedPlan(source, settings, *steps);

@@ -96,6 +96,75 @@ TEST_F(StepsOfExports, FiveActionsGiveShortExportsThatEndOnTheOutcome) {
     }
 }
 
+TEST_F(StepsOfExports, NoExportEndsBeforeTheLastActionOrHidesANewLeader) {
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(200); ++seed) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
+        const raft::BranchHistory& history = source_->timeline().history();
+        const auto check = [&history](const char* what, const std::vector<scene::ScriptStep>& told) {
+            std::string all = what;
+            for (const scene::ScriptStep& step : told)
+                all += "\n" + step.text.main;
+            EXPECT_GT(told.back().events, history.actions().back().event) << all;
+            for (std::size_t i = 1; i < told.size(); ++i) {
+                const auto won = history.previous(told[i].events, {raft::mark::kLeader});
+                if (!won || *won < told[i - 1].events)
+                    continue;
+                const std::string name = history.end().nameOf(history.record(*won).server);
+                EXPECT_NE(told[i].text.main.find(name), std::string::npos) << "step " << i << " of the " << all;
+            }
+        };
+        for (const StepsFor use : {StepsFor::slides, StepsFor::figure}) {
+            std::vector<scene::ScriptStep> told;
+            for (const ExportedStep& step : steps(use))
+                told.push_back({step.moment.events, {step.text}});
+            check(use == StepsFor::slides ? "slides" : "figure", told);
+        }
+        const scene::VideoScript video = gif();
+        check("video", video.steps);
+        EXPECT_EQ(std::ranges::count(video.frames, true, &scene::VideoFrame::isSilent), 0)
+            << raft::listOf(textsOfGif(), "\n");
+    }
+}
+
+TEST_F(StepsOfExports, RewordingAPanelKeepsTheOthers) {
+    const auto moments = [this] {
+        std::vector<raft::Moment> all;
+        for (const ExportedStep& step : steps(StepsFor::figure))
+            all.push_back(step.moment);
+        return all;
+    };
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(100); ++seed) {
+        open(tests::randomScene(seed));
+        const std::vector<raft::Moment> before = moments();
+        raft::Scenario captioned = run_;
+        captioned.bookmarks = {{"main", before[seed % before.size()].events, "Reworded"}};
+        open(raft::withStory(captioned, {true}));
+        EXPECT_EQ(moments(), before) << "seed " << seed;
+    }
+}
+
+TEST_F(StepsOfExports, HowThingsStandHasNoArrows) {
+    for (std::uint32_t seed = 1; seed <= 20; ++seed) {
+        open(tests::randomScene(seed));
+        if (const ExportedStep last = steps().back(); last.isStanding) {
+            static_cast<void>(source_->picture(last.moment, source_->look({960, 540}, {scene::Part::stage}), true));
+            EXPECT_TRUE(source_->maker().frame().arrows.value().empty()) << "seed " << seed;
+        }
+    }
+}
+
+TEST_F(StepsOfExports, ACutLinkThatCausesManyElectionsIsToldUntilItHeals) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 9},
+        "actions": [{"do": "timeout", "server": 1}, {"at": 400, "do": "cut", "from": 1, "to": 3},
+                    {"at": 1200, "do": "submit", "server": "leader", "command": "set y 5"},
+                    {"at": 2000, "do": "heal", "from": 1, "to": 3}], "ends": {"main": 240}})")
+             .value());
+    EXPECT_EQ(source_->title(), "One cut link causes election after election");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "is healed")) << raft::listOf(told, "\n");
+}
+
 TEST_F(StepsOfExports, AShorterVideoKeepsTheCausesOfWhatItTells) {
     settings_.videoContent = VideoContent::story;
     for (const double seconds : {24, 28, 32}) {
@@ -418,19 +487,16 @@ TEST_F(StepsOfExports, TheEndOfAJointPhaseIsToldOnce) {
              .value());
 
     const auto isEnd = [](const scene::SheetText& each) {
-        return each.main.ends_with("joint configuration, so it ends.") || has({each.main}, "ends the joint");
+        return each.main.ends_with("appends the new one.") || has({each.main}, "ends the joint");
     };
     EXPECT_TRUE(has(texts(), "S3 ends the joint"));
     EXPECT_FALSE(has(texts(), "S2 is stopped")) << "it is removed";
     EXPECT_EQ(std::ranges::count_if(gif().texts, isEnd), 1);
 
-    const raft::EventIndex commit = stepWith("The change is committed").moment.events;
-    const scene::ScriptPlan plan{.to = commit,
-                                 .title = "T",
-                                 .steps = {{stepWith("begins a joint").moment.events, {"A"}}, {commit, {"B"}}},
-                                 .adds = {}};
-    EXPECT_EQ(std::ranges::count_if(scene::scriptOf(source_->timeline(), plan, pictureWords()).texts, isEnd), 1)
-        << "also if there is no time for its step";
+    settings_.videoContent = VideoContent::story;
+    settings_.length = 22;
+    open(run_);
+    EXPECT_TRUE(has(textsOfGif(), "appends the new one")) << "also if there is no time for its step";
 }
 
 TEST_F(StepsOfExports, FaultsOfTwoKindsGetATitleThatNamesBoth) {

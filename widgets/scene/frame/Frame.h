@@ -177,6 +177,7 @@ enum class Arrows : std::uint8_t {
     ofLastEvent,       ///< those that have led to the last event, or that it has sent
     withoutHeartbeats, ///< those under way that carry something; if there are none, those of the last event
     allUnderWay,
+    none,
 };
 
 /// A message in a figure. It need not be in flight.

@@ -256,7 +256,7 @@ void FrameMaker::addArrows(Frame& frame, Arrows which) const {
     std::stable_partition(wanted.begin(), wanted.end(),
                           [](const FigureArrow& each) { return !isBeat(*each.message.message); });
     // When an election is decided, the votes that have counted matter more than those that come too late.
-    if (wanted.empty() || (which == Arrows::withoutHeartbeats && frame.victory.winner != 0))
+    if ((wanted.empty() && which != Arrows::none) || (which == Arrows::withoutHeartbeats && frame.victory.winner != 0))
         wanted = arrowsOfLastEvent(frame.cluster);
     // An author blocks messages only to set up what the caption describes.
     std::erase_if(wanted, [which](const FigureArrow& each) {

@@ -390,6 +390,8 @@ std::size_t StageFacts::sideOf(raft::ServerId id) const {
 
 EntryFact entryFact(const raft::Cluster& cluster, raft::Index index, const raft::Entry& entry, EntryState state) {
     EntryFact fact = entryFact(index, entry, state);
+    // Somebody else's log may only have left the command out.
+    fact.isNoOp = entry.kind() == raft::EntryKind::noOp && !cluster.hasGuests();
     // This must not depend on later entries. If an entry changed its name, the log would seem to be rewritten.
     const auto hasSameVoters = [&](const raft::Host& host) {
         const raft::Log& log = host.server.state().persistent.log;

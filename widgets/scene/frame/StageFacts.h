@@ -37,6 +37,7 @@ struct EntryFact {
     bool isJoint = false;
     /// Whether it is a configuration with learners that leaves the voters as they were.
     bool addsLearner = false;
+    bool isNoOp = false;
 
     friend bool operator==(const EntryFact&, const EntryFact&) = default;
 };

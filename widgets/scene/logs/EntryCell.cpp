@@ -69,7 +69,7 @@ static constexpr double kSheetEdge = 4;
 
 std::string_view cellWords(const EntryFact& entry, std::string_view command) {
     if (!entry.isConfiguration)
-        return command;
+        return entry.isNoOp ? "no-op" : command;
     if (entry.isJoint)
         return "old+new";
     return entry.addsLearner ? "learner" : "new";

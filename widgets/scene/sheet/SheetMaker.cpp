@@ -184,7 +184,8 @@ void SheetMaker::leaveOut(Frame& frame) const {
     if (state_.hidden == nullptr)
         return;
     const auto isHidden = [this](const raft::InFlight& flight) {
-        return !flight.message->isClients() && state_.hidden->contains({flight.cause, flight.message->to});
+        return !flight.message->isClients() &&
+               (state_.hidesMessages || state_.hidden->contains({flight.cause, flight.message->to}));
     };
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
         if (isHidden(flight))

@@ -70,6 +70,8 @@ struct SheetState {
     Point logsMoved{};
     /// Which messages are drawn as arrows, if the picture is a figure.
     std::optional<Arrows> arrows{};
+    /// Whether all messages between servers are left out.
+    bool hidesMessages = false;
 };
 
 /// Reads a run for all parts of a sheet.

@@ -25,6 +25,8 @@ namespace {
 
 /// The minimum time that a text is shown over a still picture before the run continues under it.
 constexpr double kStill = 0.9;
+/// A GIF begins again at once, so its outcome has to stay for a while.
+constexpr double kLastStill = 3;
 /// How long a period in which nothing new happens takes, in seconds.
 constexpr double kSkipped = 0.25;
 /// The same before an election that is the subject, so that the timers can be watched.
@@ -51,13 +53,7 @@ constexpr std::size_t kSoon = 3;
 constexpr std::ptrdiff_t kMostElections = 8;
 
 /// A text, the moment that it describes, and its timing.
-struct Beat {
-    raft::EventIndex events = 0;
-    SheetText text;
-    /// As in `ScriptStep`.
-    std::size_t rank = 0;
-    std::string sending{};
-    std::string brief{};
+struct Beat : ScriptStep {
     /// Whether it only says what is under way until the next text. It is no step, and goes if that one goes.
     bool isLeadIn = false;
     /// The seconds for which the picture stands still.
@@ -132,14 +128,16 @@ private:
     }
 
     bool addPlannedSteps() {
-        for (const ScriptStep& step : plan_.steps)
-            beats_.push_back({step.events, step.text, step.rank == 0 ? 0 : step.rank + 1, step.sending, step.brief});
+        for (const ScriptStep& step : plan_.steps) {
+            beats_.push_back({step});
+            beats_.back().rank += step.rank == 0 ? 0 : 1;
+        }
         showsTimers_ = isAboutElections();
         begin_ = beats_.empty() ? plan_.from : beats_.front().events;
         if (plan_.adds == ScriptAdds::opening)
             addOpening();
         if (beats_.empty())
-            beats_.push_back({begin_, {plan_.title}});
+            beats_.push_back({{begin_, {plan_.title}}});
         end_ = beats_.back().events;
         addLeadIns();
         begin_ = std::min(begin_, beats_.front().events);
@@ -170,18 +168,10 @@ private:
         return first;
     }
 
-    /// The commit from `from` on, before `end`, with which a leader leaves a joint configuration.
-    [[nodiscard]] std::optional<raft::EventIndex> endOfJointPhase(raft::EventIndex from, raft::EventIndex end) const {
-        const auto isJointAfter = [this](raft::EventIndex events) {
-            const raft::Cluster cluster = history_.stateAfter(events);
-            return cluster.leader() != 0 && !cluster.server(cluster.leader()).configuration.outgoing.empty();
-        };
-        if (!isJointAfter(from))
-            return std::nullopt;
-        auto commit = firstMarked(from, end, raft::mark::kCommit);
-        while (commit && isJointAfter(*commit + 1))
-            commit = firstMarked(*commit + 1, end, raft::mark::kCommit);
-        return commit;
+    [[nodiscard]] bool hasCandidateAfter(raft::EventIndex events) const {
+        const auto campaigns = [](const raft::Host& host) { return host.server.state().role == raft::Role::candidate; };
+        const raft::Cluster cluster = history_.stateAfter(events);
+        return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), campaigns);
     }
 
     /// By event: a few words for what begins on the way to a text.
@@ -193,24 +183,19 @@ private:
         const bool endsElection = (outcome.marks & raft::mark::kLeader) != 0 ||
                                   (outcome.kind == raft::EventKind::deliver && before.findHost(outcome.server) &&
                                    before.server(outcome.server).role == raft::Role::candidate);
-        const auto campaigns = [](const raft::Host& host) { return host.server.state().role == raft::Role::candidate; };
-        const raft::Cluster start = history_.stateAfter(from);
-        const bool isFirst = std::none_of(start.hosts().begin(), start.hosts().end(), campaigns);
+        const bool deposes = (outcome.marks & raft::mark::kStepDown) != 0 || !beat.stepDown.empty();
         // The text before may have told of the candidacy.
         const bool isTold = from > 0 && isElection(from - 1);
         if (const auto command = firstMarked(from, last, raft::mark::kClient); command && !beat.sending.empty())
             texts[*command] = beat.sending;
         else if (const auto candidacy = firstMarked(from, last, raft::mark::kElection);
-                 candidacy && (endsElection || isFirst) && !isTold)
+                 candidacy && (endsElection || (deposes && !hasCandidateAfter(from))) && !isTold)
             texts[*candidacy] = words_.say(QT_TRANSLATE_NOOP("text", "An election begins."));
-        if (const auto end = endOfJointPhase(from, last); end && texts.empty())
-            texts[*end] =
-                words_.say(QT_TRANSLATE_NOOP("text", "Both majorities hold the joint configuration, so it ends."));
-        // That would end the text before, and leave the picture without any.
-        if (const auto stepDown = firstMarked(from, last, raft::mark::kStepDown);
-            stepDown && texts.upper_bound(*stepDown) == texts.begin())
-            texts[*stepDown] = words_.say(
-                {QT_TRANSLATE_NOOP("text", "%1 steps down."), {before.nameOf(history_.record(*stepDown).server)}});
+        // During an election, the text about that one stays.
+        if (const auto stepDown = history_.previous(last, {raft::mark::kStepDown});
+            stepDown && *stepDown >= from && !beat.stepDown.empty() &&
+            (!endsElection || texts.upper_bound(*stepDown) == texts.begin()))
+            texts[*stepDown] = beat.stepDown;
         return texts;
     }
 
@@ -223,20 +208,22 @@ private:
                 from = events < beats_[i].events ? std::max(from, events) : from;
             auto place = beats_.begin() + static_cast<std::ptrdiff_t>(i);
             for (const auto& [event, text] : leadInsOf(beats_[i], from))
-                place = beats_.insert(place, {event + 1, {text}, 0, {}, {}, true}) + 1;
+                place = beats_.insert(place, {{event + 1, {text}}, true}) + 1;
         }
     }
 
     /// Begins with the leader under which the first step happens, or before an election that is the subject.
     void addOpening() {
         const auto election = history_.previous(begin_, {raft::mark::kLeader});
+        const bool opensOnTimers = showsTimers_ && (!election || *election + 1 == begin_);
         const raft::EventIndex opening =
-            plan_.beginsThere || showsTimers_ || !election ? plan_.from : std::max(plan_.from, *election + 1);
+            plan_.beginsThere || opensOnTimers || !election ? plan_.from : std::max(plan_.from, *election + 1);
         const raft::Text standing = raft::story::standingOf(history_.stateAfter(opening));
         if (standing.empty() || (opening == begin_ && !beats_.empty()))
             return;
         begin_ = opening;
-        beats_.insert(beats_.begin(), {begin_, {words_.say(standing)}, plan_.beginsThere || showsTimers_ ? 0U : 1U});
+        beats_.insert(beats_.begin(),
+                      Beat{{begin_, {words_.say(standing)}, plan_.beginsThere || opensOnTimers ? 0U : 1U}});
     }
 
     // ---- Events.
@@ -312,20 +299,29 @@ private:
         if (!keepsAll && !plan_.speed)
             raft::shorten(steps_, static_cast<std::size_t>(plan_.longest / kShortestText));
         for (const raft::StoryStep& step : steps_)
-            beats_.push_back({step.event + 1, {words_.say(step.text)}});
+            beats_.push_back({{step.event + 1, {words_.say(step.text)}}});
         const std::vector<std::size_t> order = raft::orderOfLeavingOut(steps_);
         for (std::size_t i = 0; i < order.size() && !keepsAll; ++i)
             beats_[order[i]].rank = i + 1;
         for (const raft::Bookmark* each : captions_) {
             if (each->events >= begin_)
-                beats_.push_back({each->events, {each->caption}});
+                beats_.push_back({{each->events, {each->caption}}});
         }
         std::stable_sort(beats_.begin(), beats_.end(),
                          [](const Beat& a, const Beat& b) { return a.events < b.events; });
         const bool isTold = !beats_.empty() && beats_.front().events == begin_;
         const raft::Text standing = raft::story::standingOf(history_.stateAfter(begin_));
         if (!isTold && !standing.empty() && (captions_.empty() || !isCaptionedSoon(begin_)))
-            beats_.insert(beats_.begin(), {begin_, {words_.say(standing)}});
+            beats_.insert(beats_.begin(), Beat{{begin_, {words_.say(standing)}}});
+    }
+
+    /// The marks of the events that a text does not outlast.
+    [[nodiscard]] std::uint16_t turningPointsFor(const Beat& beat) const {
+        if (fillsGaps())
+            return kCaptionEnds;
+        if (beat.isLeadIn)
+            return static_cast<std::uint16_t>(kCaptionEnds & ~raft::mark::kStepDown);
+        return hasCandidateAfter(beat.events) ? kCaptionEnds : kCaptionEnds | raft::mark::kElection;
     }
 
     /// A caption ends as it does in the window; any other text at the next turning point.
@@ -334,13 +330,14 @@ private:
             const auto isThis = [&beat](const raft::Bookmark* each) { return each->caption == beat.text.main; };
             // A lead-in can have the words of a caption whose moment is still to come.
             const bool isCaption = !beat.isLeadIn && std::any_of(captions_.begin(), captions_.end(), isThis);
+            const std::uint16_t ends = turningPointsFor(beat);
             Captions shown;
             const auto isBefore = [&beat](const News& each) { return each.event < beat.events; };
             for (auto news = std::partition_point(news_.begin(), news_.end(), isBefore); news != news_.end(); ++news) {
                 if (isCaption)
                     timeline_.seek(news->event + 1);
                 if (isCaption ? captionNow(shown) != beat.text.main
-                              : (history_.record(news->event).marks & kCaptionEnds) != 0) {
+                              : (history_.record(news->event).marks & ends) != 0) {
                     beat.until = news->event;
                     break;
                 }
@@ -382,11 +379,11 @@ private:
         if (last.empty() && !beats_.empty() && (outcome.empty() || beats_.back().text.main == outcome))
             end_ = beats_.back().events;
         else if (last.empty())
-            beats_.push_back({end_, {outcome.empty() ? plan_.title : outcome}});
+            beats_.push_back({{end_, {outcome.empty() ? plan_.title : outcome}}});
         else if (isLast)
             beats_.back().text.below = outcome;
         else
-            beats_.push_back({end_, {last, outcome}});
+            beats_.push_back({{end_, {last, outcome}}});
     }
 
     // ---- Timing.
@@ -453,16 +450,25 @@ private:
             const double after = endsEarly(i) ? 0 : share * beat.moves;
             if (beat.isLeadIn)
                 beat.still = staysAfter(i) ? 0 : std::max(0.0, reading - (endsEarly(i) ? 0 : beat.moves));
-            else if (i > 0 && beats_[i - 1].isLeadIn && beats_[i - 1].text.main == beat.sending)
+            else if (i > 0 && beats_[i - 1].isLeadIn &&
+                     (beats_[i - 1].text.main == beat.sending || beats_[i - 1].text.main == beat.stepDown))
                 beat.still = times * std::max(kLongStill, reading - beats_[i - 1].still - beats_[i - 1].moves - after);
             else
                 beat.still = times * std::max(std::min(reading, kStill), reading - after);
         }
+        if (!fillsGaps())
+            beats_.back().still = std::max(beats_.back().still, kLastStill);
     }
     /// Whether a text stops being true before the next one comes.
-    [[nodiscard]] bool endsEarly(std::size_t beat) const {
+    [[nodiscard]] bool endsEarly(std::size_t beat) const { return fillsGaps() && isOverBeforeNext(beat); }
+    [[nodiscard]] bool isOverBeforeNext(std::size_t beat) const {
         return beat + 1 < beats_.size() && beats_[beat].until != raft::kNoEvent &&
                history_.timeAfter(beats_[beat].until + 1) < history_.timeAfter(beats_[beat + 1].events);
+    }
+    /// The event count up to which the run plays under a text. A story cuts to its next text rather than go on without
+    /// one.
+    [[nodiscard]] raft::EventIndex endOf(std::size_t beat) const {
+        return !fillsGaps() && isOverBeforeNext(beat) ? beats_[beat].until : beats_[beat + 1].events;
     }
     /// A picture that stands still for the whole of a long text looks broken, so its messages take that time instead.
     void moveWhileReading() {
@@ -485,8 +491,7 @@ private:
     void prepare() {
         pieces_.clear();
         for (std::size_t i = 0; i < beats_.size(); ++i)
-            pieces_.push_back(i + 1 < beats_.size() ? piecesOf(beats_[i].events, beats_[i + 1].events)
-                                                    : std::vector<Piece>());
+            pieces_.push_back(i + 1 < beats_.size() ? piecesOf(beats_[i].events, endOf(i)) : std::vector<Piece>());
         setMoves(plan_.speed.value_or(usualSpeed()));
         setStills(usualOverlap());
     }
@@ -545,7 +550,14 @@ private:
             std::erase_if(news_, [&](const News& each) {
                 return each.event >= std::prev(first)->events && each.event < step->events;
             });
-        beats_.erase(first, step + 1);
+        // An action or a new leader keeps a few words, until all other steps have gone.
+        if (!step->shortest.empty()) {
+            step->text.main = std::exchange(step->shortest, {});
+            step->rank += plan_.steps.size() + 1;
+        } else {
+            ++step;
+        }
+        beats_.erase(first, step);
     }
     /// The seconds that the present texts need. A step is worth some haste; what only fills a gap is not.
     double neededLength() {
@@ -562,7 +574,7 @@ private:
     std::vector<Beat>::iterator lightest() {
         auto found = beats_.end();
         for (auto beat = beats_.begin(); beat != beats_.end(); ++beat) {
-            if (beat->rank > 0 && (found == beats_.end() || beat->rank < found->rank))
+            if (beat->rank > 0 && (found == beats_.end() || beat->rank <= found->rank))
                 found = beat;
         }
         return found;
@@ -603,7 +615,7 @@ private:
     /// Plays what happens until the next text. If there is no time for all of it, it plays faster, and beyond that
     /// leaves out the middle.
     void move(std::size_t beat) {
-        const raft::EventIndex end = beats_[beat + 1].events;
+        const raft::EventIndex end = endOf(beat);
         const double usual = speed_;
         while (!fillsGaps() && speed_ > kCrawlingMessages && movesAfter(beat, speed_) < beats_[beat].moves - 1e-6)
             speed_ /= 1.05;
@@ -618,7 +630,7 @@ private:
             const double at = std::max(0.0, static_cast<double>(script_.frames.size()) / plan_.rate - begin);
             goTo(timeIn(pieces_[beat], at < skipsFrom ? at : at + skips), end);
             addFrame();
-            script_.frames.back().isSilent = timeline_.moment().events > beats_[beat].until;
+            script_.frames.back().isSilent = fillsGaps() && timeline_.moment().events > beats_[beat].until;
         }
         speed_ = usual;
     }

@@ -26,6 +26,10 @@ struct ScriptStep {
     std::string sending{};
     /// A shorter text, for where time is short; empty if there is none.
     std::string brief{};
+    /// What is still said if there is no time for the step; empty if it may vanish.
+    std::string shortest{};
+    /// If the text begins with a leader's stepping down: that sentence, which is shown from its own moment on.
+    std::string stepDown{};
 };
 
 /// What a video says besides the steps of its plan.

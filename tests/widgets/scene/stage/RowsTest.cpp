@@ -78,11 +78,20 @@ TEST_F(Rows, Figure7IsWholeFromAPhoneToAProjector) {
         frame.options.presentation = size.width > 1000;
         const Picture picture = draw(size);
         for (const raft::Host& host : frame.cluster.hosts()) {
-            for (raft::Index index = 1; index <= host.server.state().persistent.log.lastIndex(); ++index)
-                EXPECT_EQ(shown(picture, LayerKind::bodies, entryId(host.id(), index)).size(), 2U)
+            const raft::Log& log = host.server.state().persistent.log;
+            for (raft::Index index = 1; index <= log.lastIndex(); ++index) {
+                const bool saysNoOp = !log.at(index).command() && frame.options.presentation;
+                EXPECT_EQ(shown(picture, LayerKind::bodies, entryId(host.id(), index)).size(), saysNoOp ? 3U : 2U)
                     << "a cell and its term, at " << size.width;
+            }
         }
     }
+}
+
+TEST_F(Rows, ANoOpEntrySaysWhatItIs) {
+    beginWith({{1}, {1}, {1}}, 1);
+    elect(1);
+    EXPECT_TRUE(says("2|no-op"));
 }
 
 TEST_F(Rows, CommandsGiveWayFirstWhereAllAgree) {
