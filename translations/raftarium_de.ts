@@ -11591,6 +11591,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>A lesson or a presentation keeps its main branch.</source>
         <translation>Eine Lektion oder eine Präsentation behält ihren Hauptzweig.</translation>
     </message>
+    <message>
+        <source>%1; switch it on under Timing and options</source>
+        <translation>%1; schalte sie unter „Zeiten und Optionen“ ein</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::SizeControl</name>
@@ -29140,10 +29144,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Das ist veraltet.</translation>
     </message>
     <message>
-        <source>%1 trusts its lease, and has asked nobody.</source>
-        <translation>%1 verlässt sich auf sein Lease und hat niemanden gefragt.</translation>
-    </message>
-    <message>
         <source>A client has no result yet, and sends its request again.</source>
         <translation>Ein Client hat noch kein Ergebnis und sendet seine Anfrage noch einmal.</translation>
     </message>
@@ -29689,16 +29689,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ab jetzt stimmt ein Server auch ab, während er seinen Leader hört.</translation>
     </message>
     <message>
-        <source>From now on, a server asks whether it could win before it begins a new term.</source>
-        <translation>Ab jetzt fragt ein Server, ob er gewinnen könnte, bevor er einen neuen Term beginnt.</translation>
-    </message>
-    <message>
         <source>A server no longer asks whether it could win before it begins a new term.</source>
         <translation>Ein Server fragt nicht mehr, ob er gewinnen könnte, bevor er einen neuen Term beginnt.</translation>
-    </message>
-    <message>
-        <source>From now on, a leader steps down if it does not hear from a majority.</source>
-        <translation>Ab jetzt tritt ein Leader zurück, wenn er von keiner Mehrheit hört.</translation>
     </message>
     <message>
         <source>A leader no longer steps down if it does not hear from a majority.</source>
@@ -29763,10 +29755,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Answers to entries and heartbeats</source>
         <translation>Antworten auf Einträge und Heartbeats</translation>
-    </message>
-    <message>
-        <source>The client wanted a local read, so %1 has asked nobody.</source>
-        <translation>Der Client wollte lokal lesen, also hat %1 niemanden gefragt.</translation>
     </message>
     <message>
         <source>After %4 rounds, nobody has won, and %1 asks for votes in term %2.</source>
@@ -31183,6 +31171,30 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>After %3 failed elections, %1 wins term %2.</source>
         <extracomment>The last number is 2 or more</extracomment>
         <translation>Nach %3 erfolglosen Wahlen gewinnt %1 Term %2.</translation>
+    </message>
+    <message>
+        <source>This is a local read: %1 does not check with the others.</source>
+        <translation>Das ist lokales Lesen: %1 fragt die anderen nicht.</translation>
+    </message>
+    <message>
+        <source>%1 trusts its lease, and does not check with the others.</source>
+        <translation>%1 verlässt sich auf sein Lease und fragt die anderen nicht.</translation>
+    </message>
+    <message>
+        <source>PreVote is turned on: a server now asks whether it could win before it begins a new term.</source>
+        <translation>PreVote wird eingeschaltet: Ein Server fragt jetzt, ob er gewinnen könnte, bevor er einen neuen Term beginnt.</translation>
+    </message>
+    <message>
+        <source>CheckQuorum is turned on: a leader now steps down if it does not hear from a majority.</source>
+        <translation>CheckQuorum wird eingeschaltet: Ein Leader tritt jetzt zurück, wenn er von keiner Mehrheit hört.</translation>
+    </message>
+    <message>
+        <source>The missing entries were no longer in the log of %1.</source>
+        <translation>Die fehlenden Einträge waren nicht mehr im Log von %1.</translation>
+    </message>
+    <message>
+        <source>First without %1, then with it</source>
+        <translation>Erst ohne %1, dann damit</translation>
     </message>
 </context>
 </TS>

@@ -11568,6 +11568,10 @@ Click to go to the event that wrote it.</source>
         <source>A lesson or a presentation keeps its main branch.</source>
         <translation>课程或演示的主分支不能更换。</translation>
     </message>
+    <message>
+        <source>%1; switch it on under Timing and options</source>
+        <translation>%1；请在“时间参数与选项”中开启</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::SizeControl</name>
@@ -29108,10 +29112,6 @@ Click to go to the event that wrote it.</source>
         <translation>这个结果已过时。</translation>
     </message>
     <message>
-        <source>%1 trusts its lease, and has asked nobody.</source>
-        <translation>%1 相信自己的租约，没有询问其他服务器。</translation>
-    </message>
-    <message>
         <source>A client has no result yet, and sends its request again.</source>
         <translation>一个客户端还没有得到结果，于是再次发送请求。</translation>
     </message>
@@ -29657,16 +29657,8 @@ Click to go to the event that wrote it.</source>
         <translation>从现在起，服务器即使能收到领导者的消息也会投票。</translation>
     </message>
     <message>
-        <source>From now on, a server asks whether it could win before it begins a new term.</source>
-        <translation>从现在起，服务器在开始新任期之前先询问自己能否当选。</translation>
-    </message>
-    <message>
         <source>A server no longer asks whether it could win before it begins a new term.</source>
         <translation>服务器在开始新任期之前不再询问自己能否当选。</translation>
-    </message>
-    <message>
-        <source>From now on, a leader steps down if it does not hear from a majority.</source>
-        <translation>从现在起，领导者收不到多数派的消息就会退位。</translation>
     </message>
     <message>
         <source>A leader no longer steps down if it does not hear from a majority.</source>
@@ -29731,10 +29723,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Answers to entries and heartbeats</source>
         <translation>对条目和心跳的回复</translation>
-    </message>
-    <message>
-        <source>The client wanted a local read, so %1 has asked nobody.</source>
-        <translation>客户端要求本地读取，所以 %1 没有询问其他服务器。</translation>
     </message>
     <message>
         <source>After %4 rounds, nobody has won, and %1 asks for votes in term %2.</source>
@@ -31151,6 +31139,30 @@ Click to go to the event that wrote it.</source>
         <source>After %3 failed elections, %1 wins term %2.</source>
         <extracomment>The last number is 2 or more</extracomment>
         <translation>%3 次选举失败后，%1 赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>This is a local read: %1 does not check with the others.</source>
+        <translation>这是本地读取：%1 不向其他服务器确认。</translation>
+    </message>
+    <message>
+        <source>%1 trusts its lease, and does not check with the others.</source>
+        <translation>%1 信任自己的租约，不向其他服务器确认。</translation>
+    </message>
+    <message>
+        <source>PreVote is turned on: a server now asks whether it could win before it begins a new term.</source>
+        <translation>开启 PreVote：服务器在开始新任期之前先询问自己能否当选。</translation>
+    </message>
+    <message>
+        <source>CheckQuorum is turned on: a leader now steps down if it does not hear from a majority.</source>
+        <translation>开启 CheckQuorum：领导者收不到多数派的消息就会退位。</translation>
+    </message>
+    <message>
+        <source>The missing entries were no longer in the log of %1.</source>
+        <translation>缺少的条目已不在 %1 的日志中。</translation>
+    </message>
+    <message>
+        <source>First without %1, then with it</source>
+        <translation>先不用 %1，再启用它</translation>
     </message>
 </context>
 </TS>

@@ -91,10 +91,11 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
         else if (isStale)
             addSentences(text, QT_TRANSLATE_NOOP("text", "That is out of date."));
         if (telling.reason(Reason::readLocally))
-            addSentences(
-                text, {QT_TRANSLATE_NOOP("text", "The client wanted a local read, so %1 has asked nobody."), {server}});
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "This is a local read: %1 does not check with the others."),
+                                {server}});
         else if (telling.reason(Reason::readByLease))
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 trusts its lease, and has asked nobody."), {server}});
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 trusts its lease, and does not check with the others."),
+                                {server}});
     }
     telling.tell(StoryKind::read, std::move(text), {request.server}, {unloggedCommand(request)});
 }

@@ -679,6 +679,8 @@ Text briefTextOf(const StoryStep& step) {
             return (each.source == kKeepsMajority && !isOfSeveral) ||
                    (isLong && (each.source == kNotHeld || each.source == kReachesOnly || each.source == kLacks));
         });
+    if (text.source == kBeginsJoint)
+        text.source = kBeginsJointInShort;
     if (!text.next.empty())
         shortenVictory(text);
     std::for_each(text.next.begin(), text.next.end(), shortenVictory);
@@ -745,6 +747,12 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     return text;
 }
 
+/// Whether a step ends something, so that it is a better end than a list of who leads and who is stopped.
+static bool isConclusion(const StoryStep& step) {
+    return step.kind == Kind::committed || step.kind == Kind::caughtUp || step.kind == Kind::lost ||
+           step.kind == Kind::read || step.text.source == kChangeCommitted;
+}
+
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
     const auto isViolation = [](const StoryStep& each) { return each.kind == Kind::violation; };
     Text standing = standingOf(end);
@@ -762,6 +770,8 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
     if (standing.next.empty() && end.hosts().size() > 1 && end.committed().lastIndex() > 0 &&
         std::all_of(end.hosts().begin(), end.hosts().end(), hasAllCommitted))
         addSentences(standing, QT_TRANSLATE_NOOP("text", "All servers have the same log."));
+    else if (!steps.empty() && isConclusion(steps.back()))
+        return;
     steps.push_back({end.eventCount() - 1, end.now(), Kind::standing, std::move(standing)});
 }
 

@@ -165,6 +165,10 @@ void Followers::checkCaughtUp(const Telling& telling) {
               : got.empty() ? QT_TRANSLATE_NOOP("text", "%1 has caught up.")
                             : QT_TRANSLATE_NOOP("text", "%1 has caught up: it got %2."),
               {telling.name(), commandNames(got)});
+    // The snapshot was sent while the server was away, so no step has told why.
+    if (repair.hasSnapshot && !repair.getsSnapshot)
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "The missing entries were no longer in the log of %1."),
+                            {telling.cluster.nameOf(leader)}});
     if (!repair.gaveUp.empty())
         addSentences(text, {kGaveUp, {telling.name(), commandNames(repair.gaveUp)}});
     telling.tell(StoryKind::caughtUp, std::move(text), {telling.host->id()}, got);

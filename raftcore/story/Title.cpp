@@ -52,7 +52,24 @@ static Text titleOfAction(const Action& action) {
     return {};
 }
 
+static bool disturbs(const Action& action) {
+    return action.is<action::Cut, action::Partition, action::Stop, action::Pause>();
+}
+
+/// For a run that shows a fault first, and then turns on the cure.
+static Text titleOfComparison(const std::vector<Action>& actions) {
+    for (auto each = std::find_if(actions.begin(), actions.end(), disturbs); each != actions.end(); ++each) {
+        const auto* options = each->as<action::SetOptions>();
+        if (options && (options->preVote == true || options->checkQuorum == true))
+            return {QT_TRANSLATE_NOOP("text", "First without %1, then with it"),
+                    {options->preVote == true ? "PreVote" : "CheckQuorum"}};
+    }
+    return {};
+}
+
 static Text titleOfActions(const std::vector<Action>& actions) {
+    if (Text title = titleOfComparison(actions); !title.empty())
+        return title;
     const auto isDrop = [](const Action& each) { return each.is<action::Drop>(); };
     const auto isLate = [](const Action& each) { return each.is<action::Duplicate, action::Delay>(); };
     if (std::any_of(actions.begin(), actions.end(), isDrop) && std::any_of(actions.begin(), actions.end(), isLate))
@@ -145,11 +162,8 @@ static bool hasMixedFaults(const std::vector<Action>& actions) {
 }
 
 static bool hasOnlyOneCut(const std::vector<Action>& actions) {
-    const auto isFault = [](const Action& each) {
-        return each.is<action::Cut, action::Partition, action::Stop, action::Pause>();
-    };
-    return std::count_if(actions.begin(), actions.end(), isFault) == 1 &&
-           std::find_if(actions.begin(), actions.end(), isFault)->is<action::Cut>();
+    return std::count_if(actions.begin(), actions.end(), disturbs) == 1 &&
+           std::find_if(actions.begin(), actions.end(), disturbs)->is<action::Cut>();
 }
 
 Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& actions) {

@@ -186,14 +186,19 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     raft::shorten(proposed, static_cast<std::size_t>(std::lround(kUsualSteps * sizeOfScene(source, branch))), kept);
     if (skipsToEnd(proposed, story))
         kept.insert(proposed.back().event);
+    // A video opens on a cluster that has its leader, unless somebody has had a hand in that election.
+    if (use == StepsFor::video && proposed.size() > 2 && proposed.front().kind == raft::StoryKind::leader &&
+        proposed.front().event != turn && !source.timeline().history(branch).actions().empty() &&
+        source.timeline().history(branch).actions().front().event > proposed.front().event)
+        proposed.erase(proposed.begin());
     Story unaided = proposed;
     if (use == StepsFor::figure)
         shortenForFigure(unaided, kept, {}, mostPanelsOf(source, branch));
     for (const ExportedStep& caption : steps)
         kept.insert(caption.moment.events - 1);
-    // Other words for a panel must not change which panels there are.
-    const auto rewords = [&unaided](const ExportedStep& caption) {
-        return std::ranges::count(unaided, caption.moment.events - 1, &raft::StoryStep::event) > 0;
+    // Other words for a step must not take another step's panel away.
+    const auto rewords = [&story](const ExportedStep& caption) {
+        return std::ranges::count(story, caption.moment.events - 1, &raft::StoryStep::event) > 0;
     };
     if (std::ranges::all_of(steps, rewords))
         proposed = std::move(unaided);

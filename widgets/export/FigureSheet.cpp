@@ -87,12 +87,14 @@ static std::vector<raft::ServerId> rowOrderOf(ExportSource& source, const Export
 }
 
 static constexpr double kPanelGap = 10;
+/// With logs of this width, a figure takes the widest panels that fit on a page.
+static constexpr raft::Index kWideLog = 6;
 
-/// Makes the look of the whole figure that of one panel, and returns the number of columns.
+/// Makes the look of the whole figure that of one panel, and returns the number of columns. `longest` is the least
+/// width of logs to make room for.
 static std::size_t arrangePanels(scene::SheetLook& look, ExportSource& source, const ExportSettings& settings,
-                                 const ExportedSteps& steps) {
+                                 const ExportedSteps& steps, raft::Index longest) {
     const double width = look.size.width;
-    raft::Index longest = 0;
     std::size_t servers = 1;
     for (const ExportedStep& each : steps) {
         source.go(each.moment);
@@ -104,6 +106,8 @@ static std::size_t arrangePanels(scene::SheetLook& look, ExportSource& source, c
         look.options.layout = scene::Layout::rows;
     if (look.options.hasRows())
         look.options.rowOrder = rowOrderOf(source, steps);
+    // The values beside the logs take as much room as three entries.
+    longest += look.options.showKeys && look.options.hasRows() ? 3 : 0;
     std::size_t columns = divideIntoPanels(look, settings, steps.size(), servers, longest);
     // Four panels are two and two, not three and one.
     const std::size_t rows = (steps.size() + columns - 1) / columns;
@@ -136,6 +140,13 @@ static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& clu
     }
 }
 
+static bool cutsCommands(ExportSource& source, const ExportedStep& step, const scene::SheetLook& look) {
+    std::map<std::string, std::set<std::string>> commands;
+    const scene::Sheet panel = source.picture(step.moment, look, true);
+    addShortCommands(panel, source.timeline().present(), commands);
+    return !commands.empty();
+}
+
 /// Returns where it ends.
 static double drawShortCommands(scene::Sketch& sketch, const std::map<std::string, std::set<std::string>>& commands,
                                 const scene::Rect& place) {
@@ -165,7 +176,11 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kLetters)}});
     scene::SheetLook look = layout.look;
-    const std::size_t columns = arrangePanels(look, source, settings, *moments);
+    std::size_t columns = arrangePanels(look, source, settings, *moments, 0);
+    if (std::ranges::any_of(*moments, [&](const ExportedStep& each) { return cutsCommands(source, each, look); })) {
+        look = layout.look;
+        columns = arrangePanels(look, source, settings, *moments, kWideLog);
+    }
 
     const bool isLettered = std::ranges::all_of(
         *moments, [](const ExportedStep& each) { return each.text.starts_with('(') || each.text.starts_with("（"); });

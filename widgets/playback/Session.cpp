@@ -28,7 +28,12 @@ QString Session::whyNot(const raft::Action& action) const {
     if (live_ && live_->traits().isRealTime && events() < timeline_.history().known())
         return tr("These servers keep their own time; go to the end of the run to act.");
     const auto possible = live_ ? live_->check(cluster(), action) : cluster().check(action);
-    return possible ? QString() : errorText(possible.error(), cluster());
+    if (possible)
+        return {};
+    const QString why = errorText(possible.error(), cluster());
+    return possible.error().problem.english() == "this option is off"
+               ? tr("%1; switch it on under Timing and options").arg(why)
+               : why;
 }
 
 QString Session::tryToAct(const raft::Action& action, const std::function<void()>& then) {

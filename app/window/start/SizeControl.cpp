@@ -21,7 +21,7 @@ SizeControl::SizeControl(const Workspace& work, StageView& stage) : QWidget(&sta
     setCursor(Qt::ArrowCursor);
     auto* row = makeRow(this, {8, 6, 0, 0}, 8);
     row->setSizeConstraint(QLayout::SetFixedSize);
-    const auto servers = [&work] { return work.session.timeline().configuration().servers.size(); };
+    const auto servers = [&work] { return work.session.timeline().present().hosts().size(); };
     const auto addButton = [&](const char* name, const QString& sign, const QString& meaning, int by) {
         auto* button = styled("square", named(name, new QToolButton));
         button->setText(sign);
@@ -48,6 +48,11 @@ SizeControl::SizeControl(const Workspace& work, StageView& stage) : QWidget(&sta
         more->setEnabled(servers() < raft::kMaximumServers);
     };
     connect(&work.session, &Session::runReplaced, this, showCount);
+    // A change of members can add a server.
+    connect(&work.session, &Session::momentChanged, this, [servers, showCount, shown = std::size_t{0}]() mutable {
+        if (std::exchange(shown, servers()) != servers())
+            showCount();
+    });
     showCount();
     const auto place = [this, &work, &stage] {
         // A small stage needs its room for the servers, and rows for their logs.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/actions/ClientActions.h"
+#include "raftcore/simulation/actions/MembershipActions.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "tests/support/window/WindowFixture.h"
@@ -78,6 +79,15 @@ TEST_F(FirstMinute, AnotherNumberOfServersAsksBeforeWorkIsDropped) {
     EXPECT_EQ(cluster().hosts().size(), 5U);
     ASSERT_NE(window().findChild<QMessageBox*>(), nullptr);
     window().findChild<QMessageBox*>()->reject();
+}
+
+TEST_F(FirstMinute, TheNumberOfServersFollowsAChangeOfMembers) {
+    electLeader();
+    raft::action::SetOptions options;
+    options.jointConsensus = true;
+    ASSERT_TRUE(session().act(options));
+    ASSERT_TRUE(session().act(raft::action::AddServer{6, false}));
+    EXPECT_EQ(find<QLabel>("serverCount")->text(), "6 servers");
 }
 
 TEST_F(FirstMinute, TheLibraryIsOneClickAwayAndLeadsBack) {

@@ -156,7 +156,7 @@ TEST_F(Story, ALyingDiskLetsACommittedCommandBeDeleted) {
 
 TEST_F(Story, ASwitchIsToldByWhatItDoes) {
     act(R"("servers": 3, "seed": 1)", R"({"do": "setOptions", "checkQuorum": true})");
-    EXPECT_EQ(all(), "From now on, a leader steps down if it does not hear from a majority.");
+    EXPECT_EQ(all(), "CheckQuorum is turned on: a leader now steps down if it does not hear from a majority.");
 }
 
 TEST_F(Story, OfALogSaysNothingAboutWhatCannotHappen) {

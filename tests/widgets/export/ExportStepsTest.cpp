@@ -144,6 +144,15 @@ TEST_F(StepsOfExports, RewordingAPanelKeepsTheOthers) {
     }
 }
 
+TEST_F(StepsOfExports, RewordingAStepWithoutAPanelTakesNoneAway) {
+    open(staleLeader());
+    const Texts before = texts(StepsFor::figure);
+    raft::Scenario captioned = staleLeader();
+    captioned.bookmarks = {{"main", steps().front().moment.events, "Reworded"}};
+    open(raft::withStory(captioned, {true}));
+    EXPECT_EQ(texts(StepsFor::figure).size(), before.size() + 1);
+}
+
 TEST_F(StepsOfExports, HowThingsStandHasNoArrows) {
     for (std::uint32_t seed = 1; seed <= 20; ++seed) {
         open(tests::randomScene(seed));
@@ -477,6 +486,22 @@ TEST_F(StepsOfExports, AFigureSpellsOutTheCommandsOfNarrowEntries) {
 
     EXPECT_GT(std::ranges::count(written, "=1"), 0);
     EXPECT_TRUE(has(written, "only the value of a command: partitions=1, partitions=2"));
+}
+
+TEST_F(StepsOfExports, AFigureOfAReadHasRoomForTheValues) {
+    settings_.paper = QSizeF(kPage, 0);
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3}, "actions": [
+        {"do": "timeout", "server": 3}, {"at": 100, "do": "submit", "server": 3, "command": "set stock 10"},
+        {"at": 250, "do": "stop", "server": 1}, {"at": 300, "do": "read", "server": 2, "key": "stock", "mode": "local"}],
+        "ends": {"main": 60}})")
+             .value());
+    const PictureLayout layout = layoutOf(*source_, settings_, *formatOf("a.svg"), {source_->moment(1)}, false);
+    const scene::Sheet figure = panelsOf(*source_, settings_, layout, always).value();
+    const auto isValue = [](const scene::Primitive& each) {
+        const auto* text = std::get_if<scene::Text>(&each.shape);
+        return text && text->text == "stock=10" && text->font.weight == scene::Weight::semiBold;
+    };
+    EXPECT_TRUE(std::ranges::any_of(figure.parts.front().picture.layers.front().primitives, isValue));
 }
 
 TEST_F(StepsOfExports, TheEndOfAJointPhaseIsToldOnce) {

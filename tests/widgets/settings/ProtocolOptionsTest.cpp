@@ -241,7 +241,8 @@ TEST_F(ProtocolTest, WithoutTheOptionNoPriorityCanBeSetAndTheMenuSaysWhy) {
     const QAction* entry = entryAt(*menu, {"Leadership", "Priority in elections", "5"});
     ASSERT_NE(entry, nullptr);
     EXPECT_FALSE(entry->isEnabled());
-    EXPECT_TRUE(entry->toolTip().contains(QLatin1String("this option is off"))) << entry->toolTip().toStdString();
+    EXPECT_TRUE(entry->toolTip().contains(QLatin1String("this option is off; switch it on under")))
+        << entry->toolTip().toStdString();
 }
 
 TEST_F(ProtocolTest, LeasesBringTheOptionsThatTheyNeedAndGoWithThem) {

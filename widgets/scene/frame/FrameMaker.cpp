@@ -224,6 +224,11 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     }
     arrows.push_back({*last.message, last.loss != raft::LossReason::none});
     addEarlierDrops(last, book_, arrows);
+    // A request that changes nothing is told for its refusal, which would lie on the same line.
+    for (const raft::InFlight& answer : last.sent) {
+        if (answer.message->isDenial() && (last.record.marks & raft::mark::kStepDown) == 0)
+            arrows.back() = arrowUnderWay(answer, cluster);
+    }
     // The reply that completes a majority stands for all that belong to it.
     const raft::Message& deciding = *last.message->message;
     const bool hasMajority = deciding.isReply() && (last.record.marks & kMajority) != 0;

@@ -64,6 +64,9 @@ public:
             fact.votes = {{2, Answer::denied}, {3, Answer::none}, {4, Answer::granted}, {5, Answer::granted}};
         server(place, fact);
     }
+    void preCandidate(const Rect& place) const {
+        server(place, withRole(RoleFact::preCandidate, TimerKind::running, "S5"));
+    }
     void learner(const Rect& place) const {
         ServerFact fact = withRole(RoleFact::follower, TimerKind::none, "S6");
         fact.membership = Membership::learner;
@@ -353,6 +356,7 @@ const std::vector<FigureItem> kFigureSamples{
     {&Samples::follower, QT_TRANSLATE_NOOP("text", "follower, with its election timer")},
     {&Samples::manualTimer, QT_TRANSLATE_NOOP("text", "timer that is run by hand")},
     {&Samples::candidate, QT_TRANSLATE_NOOP("text", "candidate")},
+    {&Samples::preCandidate, QT_TRANSLATE_NOOP("text", "pre-candidate")},
     {&Samples::stopped, QT_TRANSLATE_NOOP("text", "stopped")},
     {&Samples::paused, QT_TRANSLATE_NOOP("text", "paused"), 24},
     {&Samples::removed, QT_TRANSLATE_NOOP("text", "not a member"), 24},
@@ -576,6 +580,7 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const raft::Cluster
         addIf(server->membership == Membership::removed, &Samples::removed);
         addIf(server->role == RoleFact::leader, &Samples::leader);
         addIf(server->role == RoleFact::candidate, &Samples::candidate);
+        addIf(server->role == RoleFact::preCandidate, &Samples::preCandidate);
     }
     for (const Badge& badge : badgesOf(*server, Words()))
         addIf(id.subject == Subject::condition, badge);

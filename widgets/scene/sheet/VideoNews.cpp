@@ -16,13 +16,22 @@ static auto looksOf(const raft::Host& host, bool withLeader) {
                       state.votesDenied.size(), next, withLeader ? state.leader : raft::ServerId{0});
 }
 
+/// `cluster` is as it is before the event.
+static bool isVoteForLeader(const raft::EventRecord& record, const raft::Cluster& cluster) {
+    const raft::InFlight* next = record.kind == raft::EventKind::deliver ? cluster.nextDelivery() : nullptr;
+    const raft::Host* host = next ? cluster.findHost(record.server) : nullptr;
+    return host && next->message->kind() == raft::MessageKind::requestVoteReply &&
+           host->server.state().role == raft::Role::leader &&
+           next->message->term == host->server.state().persistent.currentTerm;
+}
+
 namespace {
 
 class NewsFinder {
 public:
     explicit NewsFinder(const raft::BranchHistory& history) : history_(history) {}
 
-    void note(const raft::EventRecord& record, bool hasChanged) {
+    void note(const raft::EventRecord& record, bool hasChanged, bool isTooLate) {
         const bool isMessage = (record.kind == raft::EventKind::deliver || record.kind == raft::EventKind::lose) &&
                                record.cause < record.index;
         const raft::EventRecord sending = isMessage ? history_.record(record.cause) : record;
@@ -31,8 +40,8 @@ public:
             seen_.clear();
         // An event that changes nothing is worth showing once: a lost or refused message, a late duplicate.
         const bool isInteresting = (record.marks & raft::mark::kInteresting) != 0;
-        const bool isFirst =
-            isMessage && isInteresting && seen_.insert({record.kind, sending.server, record.server}).second;
+        const bool isFirst = isMessage && isInteresting && !isTooLate &&
+                             seen_.insert({record.kind, sending.server, record.server}).second;
         if (isAction || hasChanged || isFirst || (record.marks & raft::mark::kAnswer) != 0)
             found_.events.push_back({record.index, sending.time, record.time});
         else if (isMessage)
@@ -71,8 +80,10 @@ std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from,
             return host == nullptr ? std::nullopt : std::optional(looksOf(*host, withLeader));
         };
         const auto before = looks();
+        // Under a text that names the winner's voters, the votes that come too late would be taken for theirs.
+        const bool isTooLate = withLeader && isVoteForLeader(record, cursor.cluster());
         cursor.seek(timeline.branch(), event + 1);
-        finder.note(record, before != looks());
+        finder.note(record, !isTooLate && before != looks(), isTooLate);
     }
     return std::move(finder).found();
 }

@@ -26,7 +26,8 @@ struct VideoNews {
 };
 
 /// The events of the current branch that change something, and those of a kind not shown yet. With `withLeader`, a new
-/// leader's first heartbeats count too. Nothing if `goesOn` has returned false.
+/// leader's first heartbeats count too, and votes that come after its victory do not. Nothing if `goesOn` has returned
+/// false.
 std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex to, bool withLeader,
                                 const std::function<bool()>& goesOn);
 

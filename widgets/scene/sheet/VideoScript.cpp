@@ -56,6 +56,9 @@ constexpr std::ptrdiff_t kMostElections = 8;
 struct Beat : ScriptStep {
     /// Whether it only says what is under way until the next text. It is no step, and goes if that one goes.
     bool isLeadIn = false;
+    /// Whether it has only its shortest text, and whether the video still plays what leads to it.
+    bool isShortened = false;
+    bool isPlayed = true;
     /// The seconds for which the picture stands still.
     double still = 0;
     /// The seconds for what happens until the next text.
@@ -219,7 +222,11 @@ private:
         const raft::EventIndex opening =
             plan_.beginsThere || opensOnTimers || !election ? plan_.from : std::max(plan_.from, *election + 1);
         const raft::Text standing = raft::story::standingOf(history_.stateAfter(opening));
-        if (standing.empty() || (opening == begin_ && !beats_.empty()))
+        // The title says who leads before the first action.
+        const bool beginsWithAction =
+            !beats_.empty() && (history_.actionAt(begin_ - 1) || !beats_.front().sending.empty());
+        if (standing.empty() || (opening == begin_ && !beats_.empty()) ||
+            (beginsWithAction && election && !plan_.beginsThere && !plan_.opensThere))
             return;
         begin_ = opening;
         beats_.insert(beats_.begin(),
@@ -542,22 +549,27 @@ private:
                 reach(plan_.shortest, 1, 1 + missing, [this](double times) { setStills(usualOverlap(), times); });
         }
     }
-    /// What a step was about must not play under the text before it.
+    /// Takes time from a step. An action or a new leader first loses words, then the way to it, and goes only when all
+    /// others have had their turn.
     void leaveOut(std::vector<Beat>::iterator step) {
         const auto first =
             std::find_if_not(std::reverse_iterator(step), beats_.rend(), std::mem_fn(&Beat::isLeadIn)).base();
+        const bool stays = !step->shortest.empty() && step->isPlayed;
+        if (stays) {
+            step->text.main = step->shortest;
+            // A command's way to its commit looks the same each time.
+            step->isPlayed = !step->isShortened && step->sending.empty();
+            step->rank += (step->isPlayed || step->isShortened ? 1 : 2) * (plan_.steps.size() + 1);
+            step->isShortened = true;
+            if (step->isPlayed)
+                return;
+        }
+        // What a step was about must not play under the text before it.
         if (first != beats_.begin() && !fillsGaps())
             std::erase_if(news_, [&](const News& each) {
                 return each.event >= std::prev(first)->events && each.event < step->events;
             });
-        // An action or a new leader keeps a few words, until all other steps have gone.
-        if (!step->shortest.empty()) {
-            step->text.main = std::exchange(step->shortest, {});
-            step->rank += plan_.steps.size() + 1;
-        } else {
-            ++step;
-        }
-        beats_.erase(first, step);
+        beats_.erase(first, stays ? step : step + 1);
     }
     /// The seconds that the present texts need. A step is worth some haste; what only fills a gap is not.
     double neededLength() {

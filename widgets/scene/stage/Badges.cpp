@@ -122,6 +122,11 @@ std::vector<Badge> badgesOf(const ServerFact& fact, const Words& words) {
     return badges;
 }
 
+std::vector<Badge> withoutValues(std::vector<Badge> badges) {
+    std::erase_if(badges, [](const Badge& each) { return each.kind == BadgeKind::keys; });
+    return badges;
+}
+
 Size badgesSize(const std::vector<Badge>& badges, double reach, double font, const TextMeasure& measure) {
     if (badges.empty())
         return {};

@@ -29,6 +29,9 @@ struct Badge {
 /// The signs of a server; none in normal conditions.
 std::vector<Badge> badgesOf(const ServerFact& fact, const Words& words);
 
+/// Those of them that say something without their texts.
+std::vector<Badge> withoutValues(std::vector<Badge> badges);
+
 /// The size of these signs in one frame, with text of this size; without their texts if `font` is 0.
 Size badgesSize(const std::vector<Badge>& badges, double reach, double font, const TextMeasure& measure);
 

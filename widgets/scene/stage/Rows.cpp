@@ -338,9 +338,12 @@ private:
     }
 
     void drawConditions(const ServerFact& fact, double y) {
-        const std::vector<Badge> badges = badgesOf(fact, canvas_.words);
+        std::vector<Badge> badges = badgesOf(fact, canvas_.words);
         const double reach = 0.7 * plain_.size;
         for (const double text : {plain_.size, 0.0}) {
+            // Only in the window does a sign tell its value when it is pointed at.
+            if (text == 0 && frame_.options.isRecording)
+                badges = withoutValues(std::move(badges));
             const Size size = badgesSize(badges, reach, text, canvas_.measure);
             if (badges.empty() || size.width > rows_.notes.width + 0.5)
                 continue;

@@ -125,17 +125,17 @@ double notesWidth(const StageFacts& facts, const Frame& frame, const LogGeometry
     if (!frame.options.answers.servers.empty())
         return std::min(kAnswerWidth * text,
                         canvas.size.width * (canvas.size.width < kRoomForLabels ? kAnswersIfNarrow : kAnswersIfWide));
+    const double most = canvas.size.width / (frame.options.isRecording ? 3 : 4);
     double widest = frame.options.room.badges * text;
     for (const ServerFact& fact : facts.servers) {
         const auto badges = badgesOf(fact, canvas.words);
         if (badges.empty())
             continue;
         const double whole = badgesSize(badges, kBadgeRadius * text, text, canvas.measure).width;
-        widest = std::max(widest, whole <= canvas.size.width / 4
-                                      ? whole
-                                      : badgesSize(badges, kBadgeRadius * text, 0, canvas.measure).width);
+        widest =
+            std::max(widest, whole <= most ? whole : badgesSize(badges, kBadgeRadius * text, 0, canvas.measure).width);
     }
-    return std::min(widest, canvas.size.width / 4);
+    return std::min(widest, most);
 }
 
 /// Clients have narrow rows above the discs and their labels.
