@@ -28154,7 +28154,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Antwort: unbekannt</translation>
     </message>
     <message>
-        <source>no commit in this run yet</source>
+        <source>no commit yet</source>
         <translation>bisher kein Commit</translation>
     </message>
     <message>
@@ -31195,6 +31195,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>First without %1, then with it</source>
         <translation>Erst ohne %1, dann damit</translation>
+    </message>
+    <message>
+        <source>The log of %1 does not match, so %2 tries an earlier index.</source>
+        <translation>Das Log von %1 passt nicht, also versucht %2 einen früheren Index.</translation>
     </message>
 </context>
 </TS>

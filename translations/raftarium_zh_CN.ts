@@ -28122,7 +28122,7 @@ Click to go to the event that wrote it.</source>
         <translation>回复：未知</translation>
     </message>
     <message>
-        <source>no commit in this run yet</source>
+        <source>no commit yet</source>
         <translation>本次推演尚无提交</translation>
     </message>
     <message>
@@ -31163,6 +31163,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>First without %1, then with it</source>
         <translation>先不用 %1，再启用它</translation>
+    </message>
+    <message>
+        <source>The log of %1 does not match, so %2 tries an earlier index.</source>
+        <translation>%1 的日志不匹配，因此 %2 尝试更早的索引。</translation>
     </message>
 </context>
 </TS>

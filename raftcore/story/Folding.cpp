@@ -4,10 +4,11 @@
 #include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Shortening.h"
 #include "raftcore/story/Standing.h"
+#include "raftcore/story/StepTexts.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 #include <span>
 
@@ -21,19 +22,7 @@ using Kind = StoryKind;
 using Steps = std::vector<StoryStep>;
 using StepRun = std::span<const StoryStep>;
 
-constexpr const char* kOneCommitted = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and it is committed.");
-constexpr const char* kSomeCommitted = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and they are committed.");
 constexpr const char* kAreDropped = QT_TRANSLATE_NOOP("text", "The messages from %1 to %2 are dropped.");
-constexpr const char* kSeveralCrash = QT_TRANSLATE_NOOP("text", "%1 crash.");
-constexpr const char* kWins = QT_TRANSLATE_NOOP("text", "%1 wins term %2.");
-constexpr const char* kWinsAfterFailure = QT_TRANSLATE_NOOP("text", "After a failed election, %1 wins term %2.");
-//: The last number is 2 or more
-constexpr const char* kWinsAfterFailures = QT_TRANSLATE_NOOP("text", "After %3 failed elections, %1 wins term %2.");
-constexpr const char* kTimesOutWithVote =
-    QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the vote of %3.");
-constexpr const char* kTimesOutWithVotes =
-    QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the votes of %3.");
-constexpr const char* kBeginsJointInShort = QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration.");
 
 /// The last step of a run, about the servers and commands of them all, and without a text.
 StoryStep unionOf(StepRun run, Kind kind) {
@@ -70,92 +59,6 @@ Steps mergedRuns(const Steps& steps, const Continues& continues, const Merge& me
         result.push_back(count == 1 ? steps[first] : merge(StepRun(&steps[first], count)));
     }
     return result;
-}
-
-int importanceOf(Kind kind) {
-    switch (kind) {
-    case Kind::standing:
-    case Kind::violation:
-        return 9;
-    case Kind::mistake:
-    case Kind::lost:
-        return 8;
-    case Kind::stuck:
-    case Kind::overwritten:
-    case Kind::noMajority:
-    case Kind::leader:
-        return 7;
-    case Kind::read:
-    case Kind::configuration:
-        return 6;
-    case Kind::action:
-    case Kind::start:
-        return 5;
-    case Kind::committed:
-    case Kind::caughtUp:
-        return 4;
-    case Kind::command:
-    case Kind::stepsDown:
-    case Kind::snapshot:
-    case Kind::noWinner:
-        return 3;
-    case Kind::election:
-        return 2;
-    case Kind::repair:
-    case Kind::detail:
-        break;
-    }
-    return 1;
-}
-
-bool isRefusedForItsLog(const StoryStep& step) { return step.kind == Kind::noWinner && !step.commands.empty(); }
-
-int importanceOf(const StoryStep& step) {
-    if (step.text.source == kEndsJoint && step.kind == Kind::detail)
-        return importanceOf(Kind::committed);
-    // A commit with more to say ends what an earlier step has left open.
-    if (step.kind == Kind::committed && !step.text.next.empty())
-        return importanceOf(Kind::stuck);
-    // Something has come between a command and its commit, or they would be one step.
-    if (step.kind == Kind::committed && !tellsSendingAndCommit(step))
-        return importanceOf(Kind::read);
-    // That is the reason for whoever wins next.
-    if (isRefusedForItsLog(step) || step.text.source == kVotesSplit || step.kind == Kind::stepsDown ||
-        step.text.source == kChangeCommitted)
-        return importanceOf(Kind::leader);
-    const bool beginsJoint = step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort;
-    return importanceOf(beginsJoint ? Kind::action : step.kind);
-}
-
-/// The same for steps in their places: the first election only sets the scene, and the last step ends it.
-std::vector<int> importancesOf(const Steps& steps, const std::set<EventIndex>& kept) {
-    constexpr int kBeginsScene = 0;
-    constexpr int kSetsScene = 1;
-    constexpr int kAnswersAction = 6;
-    constexpr int kLastOutcome = 7;
-    constexpr int kIsKept = 10;
-    constexpr int kEndsScene = 11;
-    std::vector<int> all;
-    std::optional<std::size_t> lastOutcome;
-    bool awaitsOutcome = false;
-    for (const StoryStep& step : steps) {
-        int own = lastOutcome                   ? importanceOf(step)
-                  : step.kind == Kind::election ? kBeginsScene
-                  : step.kind == Kind::leader   ? kSetsScene
-                                                : importanceOf(step);
-        // Even a routine step is what the action before it was meant to show.
-        if (awaitsOutcome && lastOutcome && step.isOutcome() && step.kind != Kind::configuration &&
-            step.text.source != kEndsJoint)
-            own = std::max(own, kAnswersAction);
-        awaitsOutcome = step.kind == Kind::action || (awaitsOutcome && !step.isOutcome());
-        lastOutcome = step.isOutcome() ? std::optional(all.size()) : lastOutcome;
-        all.push_back(kept.contains(step.event) ? kIsKept : own);
-    }
-    if (lastOutcome)
-        all[*lastOutcome] = std::max(all[*lastOutcome], kLastOutcome);
-    if (!all.empty())
-        all.back() = kEndsScene;
-    return all;
 }
 
 // ---- Elections.
@@ -402,17 +305,6 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
 
 // ---- Sentences.
 
-bool isVictory(const Text& text) {
-    return text.source == kWinsWithVote || text.source == kWinsWithVotes || text.source == kTimesOutWithVote ||
-           text.source == kTimesOutWithVotes;
-}
-
-/// Leaves out the names of the voters, which the picture shows.
-void shortenVictory(Text& text) {
-    if (isVictory(text) || text.source == kWinsAfterFailure || text.source == kWinsAfterFailures)
-        text.source = kWins;
-}
-
 /// Elections without a winner explain why a term is skipped. They come before the victory, unless they are told.
 void placeFailedElections(Text& victory, bool areTold) {
     const auto failed = std::find_if(victory.next.begin(), victory.next.end(), [](const Text& each) {
@@ -479,10 +371,9 @@ Steps withoutDoubles(const Steps& steps) {
 
 /// "S1, S2 and S3 crash.", and what the last of these steps says about the cluster.
 Steps withCrashesAsOne(const Steps& steps, const Cluster& names) {
-    constexpr Time kSoon = 200'000;
     const auto continues = [](StepRun run, const StoryStep& next) {
         return (next.text.source == kCrashes || next.text.source == kRestarts) &&
-               next.text.source == run.back().text.source && next.time - run.back().time < kSoon &&
+               next.text.source == run.back().text.source && next.time - run.back().time < kQuickSuccession &&
                next.commands == run.back().commands;
     };
     return mergedRuns(steps, continues, [&names](StepRun run) {
@@ -593,63 +484,6 @@ Steps withOneStepPerEvent(const Steps& steps) {
     });
 }
 
-bool namesCommand(const Text& text, const IndexedEntry& command) {
-    const auto hasIt = [name = commandNames({command})](const std::string& each) {
-        return each.find(name) != std::string::npos;
-    };
-    return std::any_of(text.arguments.begin(), text.arguments.end(), hasIt) ||
-           std::any_of(text.next.begin(), text.next.end(),
-                       [&](const Text& each) { return namesCommand(each, command); });
-}
-
-/// For each step, the earlier ones without which it cannot be understood: the latest action, the one before that about
-/// the same servers, and the arrival of each of its commands. What a log has caught up on counts only if it is named.
-std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
-    std::vector<std::set<std::size_t>> causes(steps.size());
-    std::optional<std::size_t> lastAction;
-    std::optional<std::size_t> lastChange;
-    std::map<ServerId, std::size_t> lastActionOn;
-    ServerId leader = 0;
-    std::size_t elected = 0;
-    bool hasChangedLeader = false;
-    std::map<std::pair<Index, Term>, std::size_t> arrivals;
-    for (std::size_t i = 0; i < steps.size(); ++i) {
-        const StoryStep& step = steps[i];
-        for (const IndexedEntry& each : step.commands) {
-            if (const std::size_t first = arrivals.try_emplace({each.index, each.entry.term}, i).first->second;
-                first != i && each.index > 0 && (step.kind != Kind::caughtUp || namesCommand(step.text, each)))
-                causes[i].insert(first);
-        }
-        // An action about no server in particular, such as healing, undoes the one before it.
-        if (lastAction && step.kind != Kind::standing && (step.kind != Kind::action || step.servers.empty()))
-            causes[i].insert(*lastAction);
-        // Once the first leader is gone, a commit needs the election of the one who makes it.
-        if (step.kind == Kind::committed && hasChangedLeader)
-            causes[i].insert(elected);
-        // Majorities are counted among those voters from then on.
-        if (lastChange && step.kind != Kind::standing)
-            causes[i].insert(*lastChange);
-        if (step.text.source == kChangeCommitted || (step.text.source == kEndsJoint && step.kind != Kind::detail))
-            lastChange = i;
-        // An election is explained by what was done to the leader before.
-        if (step.kind == Kind::leader) {
-            if (const auto done = lastActionOn.find(leader); done != lastActionOn.end() && done->second > elected)
-                causes[i].insert(done->second);
-            hasChangedLeader = leader != 0;
-            std::tie(leader, elected) = std::pair(step.servers.empty() ? 0 : step.servers.front(), i);
-        }
-        if (step.kind != Kind::action)
-            continue;
-        for (const ServerId id : step.servers) {
-            if (const auto before = lastActionOn.find(id); before != lastActionOn.end())
-                causes[i].insert(before->second);
-            lastActionOn[id] = i;
-        }
-        lastAction = i;
-    }
-    return causes;
-}
-
 } // namespace
 
 std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) {
@@ -663,88 +497,6 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) 
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(steps, end)));
     steps = withLossesAsOne(withCrashesAsOne(withRepairsAsOne(steps, end), end), end);
     return withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(steps)));
-}
-
-Text firstSentenceOf(Text text) {
-    text.next.clear();
-    return text;
-}
-
-Text briefTextOf(const StoryStep& step) {
-    Text text = step.text;
-    // That several can crash at once is rather the point than an aside.
-    const bool isOfSeveral = text.source == kSeveralCrash;
-    std::erase_if(
-        text.next, [isOfSeveral, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
-            return (each.source == kKeepsMajority && !isOfSeveral) ||
-                   (isLong && (each.source == kNotHeld || each.source == kReachesOnly || each.source == kLacks));
-        });
-    if (text.source == kBeginsJoint)
-        text.source = kBeginsJointInShort;
-    if (!text.next.empty())
-        shortenVictory(text);
-    std::for_each(text.next.begin(), text.next.end(), shortenVictory);
-    return text;
-}
-
-bool tellsSendingAndCommit(const StoryStep& step) {
-    return step.text.source == kOneCommitted || step.text.source == kSomeCommitted;
-}
-
-Text sendingOf(const StoryStep& step) { return {kSent, step.text.arguments}; }
-
-Text stepDownOf(const StoryStep& step) {
-    const bool beginsSo = step.text.source == kHearsOfTerm || step.text.source == kHearsOfTermLate;
-    return beginsSo && !step.text.next.empty() ? firstSentenceOf(step.text) : Text();
-}
-
-Text shortestTextOf(const StoryStep& step) {
-    Text text = firstSentenceOf(step.text);
-    if (step.kind == Kind::lost)
-        return briefTextOf(step);
-    if (tellsSendingAndCommit(step))
-        return {text.source == kOneCommitted ? QT_TRANSLATE_NOOP("text", "%1 is committed.")
-                                             : QT_TRANSLATE_NOOP("text", "%1 are committed."),
-                {text.arguments[1]}};
-    if (text.source == kBeginsJoint || text.source == kBeginsJointInShort)
-        return {kBeginsJointInShort, text.arguments};
-    if (text.source == kEndsJoint)
-        return {QT_TRANSLATE_NOOP("text", "Both majorities hold the joint configuration, so %1 appends the new one."),
-                text.arguments};
-    if (step.kind == Kind::leader) {
-        // The victory can follow a timeout by hand, or the old leader's stepping down.
-        shortenVictory(text);
-        const std::vector<Text> later = briefTextOf(step).next;
-        const auto victory =
-            std::find_if(later.begin(), later.end(), [](const Text& each) { return each.source == kWins; });
-        return victory == later.end() ? text : *victory;
-    }
-    const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
-    if (step.kind != Kind::action && text.source != kChangeCommitted && !isSending)
-        return {};
-    // The logs show these entries, so they need a word.
-    for (const Text& each : step.text.next) {
-        if (each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort)
-            addSentences(text, each);
-    }
-    return text;
-}
-
-Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
-    const bool isRefusal = step.kind == Kind::command && !step.commands.empty() && step.commands.front().index == 0;
-    if (isRefusal || (step.text.source == kSeveralCrash && isAlone))
-        return briefTextOf(step);
-    Text text = shortestTextOf(step);
-    if (text.empty())
-        text = firstSentenceOf(step.text);
-    const bool hasTwoLeaders = isAlone && (next.kind == Kind::committed || next.kind == Kind::command ||
-                                           next.kind == Kind::stuck || next.kind == Kind::lost);
-    // The picture shows the second crown, so it needs a word.
-    for (const Text& each : step.kind == Kind::leader ? step.text.next : std::vector<Text>()) {
-        if (each.source == kStillActsAsLeader && hasTwoLeaders && stepDownOf(next).empty())
-            addSentences(text, each);
-    }
-    return text;
 }
 
 /// Whether a step ends something, so that it is a better end than a list of who leads and who is stopped.
@@ -773,63 +525,6 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
     else if (!steps.empty() && isConclusion(steps.back()))
         return;
     steps.push_back({end.eventCount() - 1, end.now(), Kind::standing, std::move(standing)});
-}
-
-std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps, const std::set<EventIndex>& kept) {
-    const std::vector<int> importances = importancesOf(steps, kept);
-    const std::vector<std::set<std::size_t>> causes = causesOf(steps);
-    std::vector<std::size_t> effects(steps.size());
-    for (const std::set<std::size_t>& each : causes) {
-        for (const std::size_t cause : each)
-            ++effects[cause];
-    }
-    // Of equally important steps, the later ones go first: they repeat what the first has shown.
-    std::set<std::pair<int, std::size_t>> free;
-    const auto release = [&](std::size_t step) { free.emplace(importances[step], steps.size() - step); };
-    for (std::size_t i = 0; i < steps.size(); ++i) {
-        if (effects[i] == 0)
-            release(i);
-    }
-    std::vector<std::size_t> order;
-    while (!free.empty()) {
-        order.push_back(steps.size() - free.extract(free.begin()).value().second);
-        for (const std::size_t cause : causes[order.back()]) {
-            if (--effects[cause] == 0)
-                release(cause);
-        }
-    }
-    return order;
-}
-
-void shorten(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {
-    std::vector<std::size_t> order = orderOfLeavingOut(steps, kept);
-    order.erase(order.begin(), order.end() - static_cast<std::ptrdiff_t>(std::min(most, order.size())));
-    std::sort(order.begin(), order.end());
-    Steps left;
-    left.reserve(order.size());
-    for (const std::size_t position : order)
-        left.push_back(std::move(steps[position]));
-    steps = std::move(left);
-}
-
-void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {
-    std::set<EventIndex> joinedTo;
-    while (steps.size() > most) {
-        std::size_t next = orderOfLeavingOut(steps, kept).front();
-        const bool isRoutine = importancesOf(steps, kept)[next] <= importanceOf(Kind::action);
-        std::optional<int> least;
-        for (std::size_t i = 0; i + 1 < steps.size() && !isRoutine; ++i) {
-            const StoryStep& after = steps[i + 1];
-            const int both = importanceOf(steps[i].kind) + importanceOf(after);
-            const bool fits = steps[i].kind == Kind::command ? after.kind != Kind::standing
-                                                             : steps[i].kind == Kind::action && after.isOutcome();
-            if (fits && !kept.contains(steps[i].event) && !joinedTo.contains(after.event) && (!least || both <= *least))
-                std::tie(next, least) = std::pair(i, both);
-        }
-        if (least)
-            joinedTo.insert(steps[next + 1].event);
-        steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(next));
-    }
 }
 
 } // namespace raft

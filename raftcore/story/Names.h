@@ -43,6 +43,20 @@ inline constexpr const char* kReachesOnly = QT_TRANSLATE_NOOP("text", "%1 can co
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
 inline constexpr const char* kOldLeaderRefused =
     QT_TRANSLATE_NOOP("text", "%1 refuses a message of %2, whose term is over.");
+inline constexpr const char* kOneCommitted = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and it is committed.");
+inline constexpr const char* kSomeCommitted =
+    QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and they are committed.");
+inline constexpr const char* kSeveralCrash = QT_TRANSLATE_NOOP("text", "%1 crash.");
+inline constexpr const char* kWins = QT_TRANSLATE_NOOP("text", "%1 wins term %2.");
+inline constexpr const char* kWinsAfterFailure = QT_TRANSLATE_NOOP("text", "After a failed election, %1 wins term %2.");
+//: The last number is 2 or more
+inline constexpr const char* kWinsAfterFailures =
+    QT_TRANSLATE_NOOP("text", "After %3 failed elections, %1 wins term %2.");
+inline constexpr const char* kTimesOutWithVote =
+    QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the vote of %3.");
+inline constexpr const char* kTimesOutWithVotes =
+    QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the votes of %3.");
+inline constexpr const char* kBeginsJointInShort = QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration.");
 
 /// "S1, S4 and S5". Of very many, it gives only the number.
 std::string serverNames(const ServerSet& servers, const Cluster& cluster);

@@ -2,6 +2,8 @@
 #include "widgets/export/ExportSteps.h"
 
 #include "raftcore/story/Folding.h"
+#include "raftcore/story/Shortening.h"
+#include "raftcore/story/StepTexts.h"
 #include "raftcore/story/StoryBook.h"
 #include "widgets/scene/frame/Highlights.h"
 #include "widgets/text/Catalogue.h"

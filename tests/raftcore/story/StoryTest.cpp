@@ -3,6 +3,7 @@
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "raftcore/story/Folding.h"
+#include "raftcore/story/Shortening.h"
 #include "raftcore/story/StoryBook.h"
 #include "tests/Places.h"
 #include "tests/raftcore/explain/PlayedScenario.h"

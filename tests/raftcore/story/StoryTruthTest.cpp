@@ -2,6 +2,7 @@
 #include "raftcore/simulation/actions/ClientActions.h"
 #include "raftcore/story/Folding.h"
 #include "raftcore/story/Narrator.h"
+#include "raftcore/story/Shortening.h"
 #include "raftcore/story/StoryBook.h"
 #include "tests/Sizes.h"
 #include "tests/raftcore/explain/Claims.h"

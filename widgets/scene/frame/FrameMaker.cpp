@@ -168,6 +168,22 @@ static void addEarlierDrops(const raft::Event& last, EventBook& book, std::vecto
     }
 }
 
+/// Servers that give up their entries for those of the same leader are told in one step.
+static void addEarlierDeletions(const raft::Event& last, const raft::BranchHistory& history, EventBook& book,
+                                std::vector<FigureArrow>& arrows) {
+    const bool isDeletion = (last.record.marks & raft::mark::kDeleted) != 0;
+    for (raft::EventIndex back = 1; isDeletion && back <= std::min(last.record.index, kFarthest); ++back) {
+        const raft::EventRecord record = history.record(last.record.index - back);
+        if (record.kind == raft::EventKind::action)
+            return;
+        if ((record.marks & raft::mark::kDeleted) == 0)
+            continue;
+        if (const std::optional<raft::InFlight>& earlier = book.at(record.index).event.message;
+            earlier && earlier->message->term == last.message->message->term)
+            arrows.push_back({*earlier});
+    }
+}
+
 /// An election that fails is explained by who has voted for whom. A single candidate also has all its denials.
 static void addEarlierVotes(const raft::Message& last, const raft::Cluster& cluster, const raft::BranchHistory& history,
                             EventBook& book, std::vector<FigureArrow>& arrows) {
@@ -224,6 +240,7 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     }
     arrows.push_back({*last.message, last.loss != raft::LossReason::none});
     addEarlierDrops(last, book_, arrows);
+    addEarlierDeletions(last, history, book_, arrows);
     // A request that changes nothing is told for its refusal, which would lie on the same line.
     for (const raft::InFlight& answer : last.sent) {
         if (answer.message->isDenial() && (last.record.marks & raft::mark::kStepDown) == 0)

@@ -126,7 +126,7 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     if (look.slide || state.isStill)
         frames_.addVictory(*frame_);
     frame_->selected = state.selected;
-    frame_->isStepping = look.slide ? state.isStill || state.isSettled : !state.isPlaying && !state.isStill;
+    frame_->isStepping = look.slide ? state.isStill : !state.isPlaying && !state.isStill;
     frame_->hidesFuture = state.hidesFuture;
     facts_.reset();
     said_ = said;

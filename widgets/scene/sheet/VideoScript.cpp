@@ -5,11 +5,14 @@
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/story/Folding.h"
+#include "raftcore/story/Shortening.h"
 #include "raftcore/story/Standing.h"
+#include "raftcore/story/StepTexts.h"
 #include "raftcore/story/StoryBook.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/Announcing.h"
 #include "widgets/scene/frame/Narration.h"
+#include "widgets/scene/sheet/VideoLeadIns.h"
 #include "widgets/scene/sheet/VideoNews.h"
 
 #include <algorithm>
@@ -75,6 +78,15 @@ struct Piece {
     /// The most seconds that it takes, unless it is news.
     double longest = kSkipped;
 };
+
+/// Crashes or restarts in quick succession are one step. This is the first of those that end with the event `last`.
+raft::EventIndex firstAlike(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex last) {
+    const std::uint16_t kind = history.record(last).marks & (raft::mark::kStop | raft::mark::kStart);
+    const auto before = kind == 0 ? std::nullopt : history.previous(last, {raft::mark::kAction});
+    const bool isAlike = before && *before >= from && (history.record(*before).marks & kind) != 0 &&
+                         history.record(last).time - history.record(*before).time < raft::kQuickSuccession;
+    return isAlike ? firstAlike(history, from, *before) : last;
+}
 
 double readingTimeOf(const SheetText& text) {
     return std::max(kShortestText, readingTime(text.main) + (text.below.empty() ? 0 : readingTime(text.below)));
@@ -151,7 +163,7 @@ private:
         return true;
     }
 
-    /// Hurries from the text before this moment to the next one.
+    /// Hurries on from the text before this moment, and cuts to the next one before the moment comes.
     void passOver(raft::EventIndex events) {
         const auto next =
             std::find_if(beats_.begin(), beats_.end(), [events](const Beat& each) { return each.events > events; });
@@ -160,46 +172,7 @@ private:
         std::erase_if(news_, [next](const News& each) {
             return each.event >= std::prev(next)->events && each.event < next->events;
         });
-    }
-
-    /// The first event with this mark from `from` on, before `end`.
-    [[nodiscard]] std::optional<raft::EventIndex> firstMarked(raft::EventIndex from, raft::EventIndex end,
-                                                              std::uint16_t mark) const {
-        std::optional<raft::EventIndex> first;
-        for (auto each = history_.previous(end, {mark}); each && *each >= from; each = history_.previous(*each, {mark}))
-            first = each;
-        return first;
-    }
-
-    [[nodiscard]] bool hasCandidateAfter(raft::EventIndex events) const {
-        const auto campaigns = [](const raft::Host& host) { return host.server.state().role == raft::Role::candidate; };
-        const raft::Cluster cluster = history_.stateAfter(events);
-        return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), campaigns);
-    }
-
-    /// By event: a few words for what begins on the way to a text.
-    [[nodiscard]] std::map<raft::EventIndex, std::string> leadInsOf(const Beat& beat, raft::EventIndex from) const {
-        std::map<raft::EventIndex, std::string> texts;
-        const raft::EventIndex last = beat.events - 1;
-        const raft::EventRecord outcome = history_.record(last);
-        const raft::Cluster before = history_.stateAfter(last);
-        const bool endsElection = (outcome.marks & raft::mark::kLeader) != 0 ||
-                                  (outcome.kind == raft::EventKind::deliver && before.findHost(outcome.server) &&
-                                   before.server(outcome.server).role == raft::Role::candidate);
-        const bool deposes = (outcome.marks & raft::mark::kStepDown) != 0 || !beat.stepDown.empty();
-        // The text before may have told of the candidacy.
-        const bool isTold = from > 0 && isElection(from - 1);
-        if (const auto command = firstMarked(from, last, raft::mark::kClient); command && !beat.sending.empty())
-            texts[*command] = beat.sending;
-        else if (const auto candidacy = firstMarked(from, last, raft::mark::kElection);
-                 candidacy && (endsElection || (deposes && !hasCandidateAfter(from))) && !isTold)
-            texts[*candidacy] = words_.say(QT_TRANSLATE_NOOP("text", "An election begins."));
-        // During an election, the text about that one stays.
-        if (const auto stepDown = history_.previous(last, {raft::mark::kStepDown});
-            stepDown && *stepDown >= from && !beat.stepDown.empty() &&
-            (!endsElection || texts.upper_bound(*stepDown) == texts.begin()))
-            texts[*stepDown] = beat.stepDown;
-        return texts;
+        std::prev(next)->until = std::min(std::prev(next)->until, events - 1);
     }
 
     /// An election or a command would otherwise be seen under the text of the step before it.
@@ -210,7 +183,7 @@ private:
             for (const raft::EventIndex events : plan_.unticked)
                 from = events < beats_[i].events ? std::max(from, events) : from;
             auto place = beats_.begin() + static_cast<std::ptrdiff_t>(i);
-            for (const auto& [event, text] : leadInsOf(beats_[i], from))
+            for (const auto& [event, text] : leadInsOf(beats_[i], from, timeline_, words_))
                 place = beats_.insert(place, {{event + 1, {text}}, true}) + 1;
         }
     }
@@ -328,7 +301,7 @@ private:
             return kCaptionEnds;
         if (beat.isLeadIn)
             return static_cast<std::uint16_t>(kCaptionEnds & ~raft::mark::kStepDown);
-        return hasCandidateAfter(beat.events) ? kCaptionEnds : kCaptionEnds | raft::mark::kElection;
+        return hasCandidateAfter(history_, beat.events) ? kCaptionEnds : kCaptionEnds | raft::mark::kElection;
     }
 
     /// A caption ends as it does in the window; any other text at the next turning point.
@@ -345,7 +318,7 @@ private:
                     timeline_.seek(news->event + 1);
                 if (isCaption ? captionNow(shown) != beat.text.main
                               : (history_.record(news->event).marks & ends) != 0) {
-                    beat.until = news->event;
+                    beat.until = std::min(beat.until, news->event);
                     break;
                 }
             }
@@ -609,7 +582,8 @@ private:
         // Without an author's word about it, a glimpse of a later moment would be taken for the beginning.
         const raft::EventIndex first = beats_.front().events;
         const bool followsAction = first > plan_.from && history_.actionAt(first - 1) != nullptr;
-        timeline_.seek(fillsGaps() || plan_.opensThere ? plan_.preview : first - (followsAction ? 1 : 0));
+        const raft::EventIndex before = followsAction ? firstAlike(history_, plan_.from, first - 1) : first;
+        timeline_.seek(fillsGaps() || plan_.opensThere ? plan_.preview : before);
         const bool isBeforeAction = !fillsGaps() && !plan_.opensThere && followsAction;
         script_.texts.push_back(
             {plan_.title,

@@ -119,7 +119,7 @@ private:
 
     /// Otherwise an entry that every server holds is taken for a committed one.
     void drawNothingCommitted() {
-        const std::string text = canvas_.words.say(QT_TRANSLATE_NOOP("text", "no commit in this run yet"));
+        const std::string text = canvas_.words.say(QT_TRANSLATE_NOOP("text", "no commit yet"));
         words_.show({Subject::indexHeader, 0, 0, 0});
         if (answers_.empty() && fits(text, plain_, layout_.area.right() - geometry_.cells.x))
             words_.centeredText({geometry_.cells.x, geometry_.committedY - 2 * plain_.size}, text, plain_, theme_.soft,

@@ -129,14 +129,14 @@ TEST_F(Rows, ScrollingOrSelectingReachesEveryEntry) {
 TEST_F(Rows, ABracketComesWithTheFirstCommit) {
     elect(1);
     submit("set x 1");
-    EXPECT_TRUE(says("no commit in this run yet") && !says("committed"));
+    EXPECT_TRUE(says("no commit yet") && !says("committed"));
     settle();
     EXPECT_TRUE(says("committed"));
 }
 
 TEST_F(Rows, EntriesFromATableMayHaveBeenCommittedBefore) {
     beginWith({{{5, 6, 7}, {5, 8}, {5, 8}}}, 8);
-    EXPECT_FALSE(says("no commit in this run yet"));
+    EXPECT_FALSE(says("no commit yet"));
 }
 
 TEST_F(Rows, APartitionHasALineAndItsLosersAreNotCalledCommitted) {

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Shortening.h"
+
+#include "raftcore/story/Members.h"
+#include "raftcore/story/Names.h"
+#include "raftcore/story/StepTexts.h"
+
+#include <algorithm>
+#include <map>
+
+namespace raft {
+
+namespace {
+using namespace story;
+using Kind = StoryKind;
+using Steps = std::vector<StoryStep>;
+} // namespace
+
+int importanceOf(Kind kind) {
+    switch (kind) {
+    case Kind::standing:
+    case Kind::violation:
+        return 9;
+    case Kind::mistake:
+    case Kind::lost:
+        return 8;
+    case Kind::stuck:
+    case Kind::overwritten:
+    case Kind::noMajority:
+    case Kind::leader:
+        return 7;
+    case Kind::read:
+    case Kind::configuration:
+        return 6;
+    case Kind::action:
+    case Kind::start:
+        return 5;
+    case Kind::committed:
+    case Kind::caughtUp:
+        return 4;
+    case Kind::command:
+    case Kind::stepsDown:
+    case Kind::snapshot:
+    case Kind::noWinner:
+        return 3;
+    case Kind::election:
+        return 2;
+    case Kind::repair:
+    case Kind::detail:
+        break;
+    }
+    return 1;
+}
+
+static int importanceOf(const StoryStep& step) {
+    if (step.text.source == kEndsJoint && step.kind == Kind::detail)
+        return importanceOf(Kind::committed);
+    // A commit with more to say ends what an earlier step has left open.
+    if (step.kind == Kind::committed && !step.text.next.empty())
+        return importanceOf(Kind::stuck);
+    // Something has come between a command and its commit, or they would be one step.
+    if (step.kind == Kind::committed && !tellsSendingAndCommit(step))
+        return importanceOf(Kind::read);
+    // That is the reason for whoever wins next.
+    if (isRefusedForItsLog(step) || step.text.source == kVotesSplit || step.kind == Kind::stepsDown ||
+        step.text.source == kChangeCommitted)
+        return importanceOf(Kind::leader);
+    const bool beginsJoint = step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort;
+    return importanceOf(beginsJoint ? Kind::action : step.kind);
+}
+
+/// The same for steps in their places: the first election only sets the scene, and the last step ends it.
+static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIndex>& kept) {
+    constexpr int kBeginsScene = 0;
+    constexpr int kSetsScene = 1;
+    constexpr int kAnswersAction = 6;
+    constexpr int kLastOutcome = 7;
+    constexpr int kIsKept = 10;
+    constexpr int kEndsScene = 11;
+    std::vector<int> all;
+    std::optional<std::size_t> lastOutcome;
+    bool awaitsOutcome = false;
+    for (const StoryStep& step : steps) {
+        int own = lastOutcome                   ? importanceOf(step)
+                  : step.kind == Kind::election ? kBeginsScene
+                  : step.kind == Kind::leader   ? kSetsScene
+                                                : importanceOf(step);
+        // Even a routine step is what the action before it was meant to show.
+        if (awaitsOutcome && lastOutcome && step.isOutcome() && step.kind != Kind::configuration &&
+            step.text.source != kEndsJoint)
+            own = std::max(own, kAnswersAction);
+        awaitsOutcome = step.kind == Kind::action || (awaitsOutcome && !step.isOutcome());
+        lastOutcome = step.isOutcome() ? std::optional(all.size()) : lastOutcome;
+        all.push_back(kept.contains(step.event) ? kIsKept : own);
+    }
+    if (lastOutcome)
+        all[*lastOutcome] = std::max(all[*lastOutcome], kLastOutcome);
+    if (!all.empty())
+        all.back() = kEndsScene;
+    return all;
+}
+
+static bool namesCommand(const Text& text, const IndexedEntry& command) {
+    const auto hasIt = [name = commandNames({command})](const std::string& each) {
+        return each.find(name) != std::string::npos;
+    };
+    return std::any_of(text.arguments.begin(), text.arguments.end(), hasIt) ||
+           std::any_of(text.next.begin(), text.next.end(),
+                       [&](const Text& each) { return namesCommand(each, command); });
+}
+
+/// For each step, the earlier ones without which it cannot be understood: the latest action, the one before that about
+/// the same servers, and the arrival of each of its commands. What a log has caught up on counts only if it is named.
+static std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
+    std::vector<std::set<std::size_t>> causes(steps.size());
+    std::optional<std::size_t> lastAction;
+    std::optional<std::size_t> lastChange;
+    std::map<ServerId, std::size_t> lastActionOn;
+    ServerId leader = 0;
+    std::size_t elected = 0;
+    bool hasChangedLeader = false;
+    std::map<std::pair<Index, Term>, std::size_t> arrivals;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const StoryStep& step = steps[i];
+        for (const IndexedEntry& each : step.commands) {
+            if (const std::size_t first = arrivals.try_emplace({each.index, each.entry.term}, i).first->second;
+                first != i && each.index > 0 && (step.kind != Kind::caughtUp || namesCommand(step.text, each)))
+                causes[i].insert(first);
+        }
+        // An action about no server in particular, such as healing, undoes the one before it.
+        if (lastAction && step.kind != Kind::standing && (step.kind != Kind::action || step.servers.empty()))
+            causes[i].insert(*lastAction);
+        // Once the first leader is gone, a commit needs the election of the one who makes it.
+        if (step.kind == Kind::committed && hasChangedLeader)
+            causes[i].insert(elected);
+        // Majorities are counted among those voters from then on.
+        if (lastChange && step.kind != Kind::standing)
+            causes[i].insert(*lastChange);
+        if (step.text.source == kChangeCommitted || (step.text.source == kEndsJoint && step.kind != Kind::detail))
+            lastChange = i;
+        // An election is explained by what was done to the leader before.
+        if (step.kind == Kind::leader) {
+            if (const auto done = lastActionOn.find(leader); done != lastActionOn.end() && done->second > elected)
+                causes[i].insert(done->second);
+            hasChangedLeader = leader != 0;
+            std::tie(leader, elected) = std::pair(step.servers.empty() ? 0 : step.servers.front(), i);
+        }
+        if (step.kind != Kind::action)
+            continue;
+        for (const ServerId id : step.servers) {
+            if (const auto before = lastActionOn.find(id); before != lastActionOn.end())
+                causes[i].insert(before->second);
+            lastActionOn[id] = i;
+        }
+        lastAction = i;
+    }
+    return causes;
+}
+
+std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps, const std::set<EventIndex>& kept) {
+    const std::vector<int> importances = importancesOf(steps, kept);
+    const std::vector<std::set<std::size_t>> causes = causesOf(steps);
+    std::vector<std::size_t> effects(steps.size());
+    for (const std::set<std::size_t>& each : causes) {
+        for (const std::size_t cause : each)
+            ++effects[cause];
+    }
+    // Of equally important steps, the later ones go first: they repeat what the first has shown.
+    std::set<std::pair<int, std::size_t>> free;
+    const auto release = [&](std::size_t step) { free.emplace(importances[step], steps.size() - step); };
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        if (effects[i] == 0)
+            release(i);
+    }
+    std::vector<std::size_t> order;
+    while (!free.empty()) {
+        order.push_back(steps.size() - free.extract(free.begin()).value().second);
+        for (const std::size_t cause : causes[order.back()]) {
+            if (--effects[cause] == 0)
+                release(cause);
+        }
+    }
+    return order;
+}
+
+void shorten(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {
+    std::vector<std::size_t> order = orderOfLeavingOut(steps, kept);
+    order.erase(order.begin(), order.end() - static_cast<std::ptrdiff_t>(std::min(most, order.size())));
+    std::sort(order.begin(), order.end());
+    Steps left;
+    left.reserve(order.size());
+    for (const std::size_t position : order)
+        left.push_back(std::move(steps[position]));
+    steps = std::move(left);
+}
+
+void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {
+    std::set<EventIndex> joinedTo;
+    while (steps.size() > most) {
+        std::size_t next = orderOfLeavingOut(steps, kept).front();
+        const bool isRoutine = importancesOf(steps, kept)[next] <= importanceOf(Kind::action);
+        std::optional<int> least;
+        for (std::size_t i = 0; i + 1 < steps.size() && !isRoutine; ++i) {
+            const StoryStep& after = steps[i + 1];
+            const int both = importanceOf(steps[i].kind) + importanceOf(after);
+            const bool fits = steps[i].kind == Kind::command ? after.kind != Kind::standing
+                                                             : steps[i].kind == Kind::action && after.isOutcome();
+            if (fits && !kept.contains(steps[i].event) && !joinedTo.contains(after.event) && (!least || both <= *least))
+                std::tie(next, least) = std::pair(i, both);
+        }
+        if (least)
+            joinedTo.insert(steps[next + 1].event);
+        steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(next));
+    }
+}
+
+} // namespace raft

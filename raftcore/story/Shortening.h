@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/simulation/Cluster.h"
+#include "raftcore/story/StoryStep.h"
+
+#include <set>
+
+// Chooses the steps that a story can do without.
+
+namespace raft {
+
+/// The higher, the longer a step of this kind is kept.
+int importanceOf(StoryKind kind);
+
+/// The positions of the steps in the order in which they are left out where there is no room: the least important
+/// first, but never the cause of a step that is still there. The steps of the events in `kept` go late, and the final
+/// step last.
+std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps, const std::set<EventIndex>& kept = {});
+
+/// Leaves out steps in that order, until at most this many are left.
+void shorten(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept = {});
+
+/// The same where a step's text can begin with the action before it. So an action or a command gives its picture up to
+/// the outcome right after it, before any outcome is left out.
+void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept);
+
+/// How many steps an export shows at most by itself. Nobody wants to see each of a run's random faults.
+inline std::size_t mostProposedSteps(const Cluster& end) { return end.weather().isCalm() ? 100 : 16; }
+
+} // namespace raft

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/StepTexts.h"
+
+#include "raftcore/story/Members.h"
+#include "raftcore/story/Names.h"
+
+#include <algorithm>
+
+namespace raft {
+
+namespace {
+using namespace story;
+using Kind = StoryKind;
+} // namespace
+
+bool isRefusedForItsLog(const StoryStep& step) { return step.kind == Kind::noWinner && !step.commands.empty(); }
+
+bool isVictory(const Text& text) {
+    return text.source == kWinsWithVote || text.source == kWinsWithVotes || text.source == kTimesOutWithVote ||
+           text.source == kTimesOutWithVotes;
+}
+
+/// Leaves out the names of the voters, which the picture shows.
+static void shortenVictory(Text& text) {
+    if (isVictory(text) || text.source == kWinsAfterFailure || text.source == kWinsAfterFailures)
+        text.source = kWins;
+}
+
+Text firstSentenceOf(Text text) {
+    text.next.clear();
+    return text;
+}
+
+Text briefTextOf(const StoryStep& step) {
+    Text text = step.text;
+    // That several can crash at once is rather the point than an aside.
+    const bool isOfSeveral = text.source == kSeveralCrash;
+    std::erase_if(
+        text.next, [isOfSeveral, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
+            return (each.source == kKeepsMajority && !isOfSeveral) ||
+                   (isLong && (each.source == kNotHeld || each.source == kReachesOnly || each.source == kLacks));
+        });
+    if (text.source == kBeginsJoint)
+        text.source = kBeginsJointInShort;
+    if (!text.next.empty())
+        shortenVictory(text);
+    std::for_each(text.next.begin(), text.next.end(), shortenVictory);
+    return text;
+}
+
+bool tellsSendingAndCommit(const StoryStep& step) {
+    return step.text.source == kOneCommitted || step.text.source == kSomeCommitted;
+}
+
+Text sendingOf(const StoryStep& step) { return {kSent, step.text.arguments}; }
+
+Text stepDownOf(const StoryStep& step) {
+    const bool beginsSo = step.text.source == kHearsOfTerm || step.text.source == kHearsOfTermLate;
+    return beginsSo && !step.text.next.empty() ? firstSentenceOf(step.text) : Text();
+}
+
+Text shortestTextOf(const StoryStep& step) {
+    Text text = firstSentenceOf(step.text);
+    if (step.kind == Kind::lost)
+        return briefTextOf(step);
+    if (tellsSendingAndCommit(step))
+        return {text.source == kOneCommitted ? QT_TRANSLATE_NOOP("text", "%1 is committed.")
+                                             : QT_TRANSLATE_NOOP("text", "%1 are committed."),
+                {text.arguments[1]}};
+    if (text.source == kBeginsJoint || text.source == kBeginsJointInShort)
+        return {kBeginsJointInShort, text.arguments};
+    if (text.source == kEndsJoint)
+        return {QT_TRANSLATE_NOOP("text", "Both majorities hold the joint configuration, so %1 appends the new one."),
+                text.arguments};
+    if (step.kind == Kind::leader) {
+        // The victory can follow a timeout by hand, or the old leader's stepping down.
+        shortenVictory(text);
+        const std::vector<Text> later = briefTextOf(step).next;
+        const auto victory =
+            std::find_if(later.begin(), later.end(), [](const Text& each) { return each.source == kWins; });
+        return victory == later.end() ? text : *victory;
+    }
+    const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
+    if (step.kind != Kind::action && text.source != kChangeCommitted && !isSending)
+        return {};
+    // The logs show these entries, so they need a word.
+    for (const Text& each : step.text.next) {
+        if (each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort)
+            addSentences(text, each);
+    }
+    return text;
+}
+
+Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
+    const bool isRefusal = step.kind == Kind::command && !step.commands.empty() && step.commands.front().index == 0;
+    if (isRefusal || (step.text.source == kSeveralCrash && isAlone))
+        return briefTextOf(step);
+    Text text = shortestTextOf(step);
+    if (text.empty())
+        text = firstSentenceOf(step.text);
+    const bool hasTwoLeaders = isAlone && (next.kind == Kind::committed || next.kind == Kind::command ||
+                                           next.kind == Kind::stuck || next.kind == Kind::lost);
+    // The picture shows the second crown, so it needs a word.
+    for (const Text& each : step.kind == Kind::leader ? step.text.next : std::vector<Text>()) {
+        if (each.source == kStillActsAsLeader && hasTwoLeaders && stepDownOf(next).empty())
+            addSentences(text, each);
+    }
+    return text;
+}
+
+} // namespace raft

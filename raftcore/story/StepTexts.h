@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/story/StoryStep.h"
+
+// What a folded step says, and fewer words for it where time or room is short.
+
+namespace raft {
+
+/// Whether a candidate gets no vote because its log lacks commands.
+bool isRefusedForItsLog(const StoryStep& step);
+/// Whether a sentence names a winner and its voters.
+bool isVictory(const Text& text);
+
+Text firstSentenceOf(Text text);
+/// A step's text without the asides that the picture shows anyway.
+Text briefTextOf(const StoryStep& step);
+
+/// Whether the first sentence of a folded step says that commands are sent and committed.
+bool tellsSendingAndCommit(const StoryStep& step);
+/// The first half of that sentence, for the time while the commands travel.
+Text sendingOf(const StoryStep& step);
+/// The first sentence of a step that begins with a leader's stepping down, and goes on. Empty for other steps.
+Text stepDownOf(const StoryStep& step);
+/// The fewest words for a step that changes the picture for good, such as an action, a commit or a new leader. Empty
+/// for other steps.
+Text shortestTextOf(const StoryStep& step);
+/// What is said of a step that has no picture of its own, and begins the text of `next`. If further steps come
+/// between, what it says about the cluster may no longer hold.
+Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone);
+
+} // namespace raft

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/scene/sheet/VideoLeadIns.h"
+
+#include "raftcore/history/TimelineCursor.h"
+
+#include <algorithm>
+
+namespace scene {
+
+/// The first event with this mark from `from` on, before `end`.
+static std::optional<raft::EventIndex> firstMarked(const raft::BranchHistory& history, raft::EventIndex from,
+                                                   raft::EventIndex end, std::uint16_t mark) {
+    std::optional<raft::EventIndex> first;
+    for (auto each = history.previous(end, {mark}); each && *each >= from; each = history.previous(*each, {mark}))
+        first = each;
+    return first;
+}
+
+bool hasCandidateAfter(const raft::BranchHistory& history, raft::EventIndex events) {
+    const auto campaigns = [](const raft::Host& host) { return host.server.state().role == raft::Role::candidate; };
+    const raft::Cluster cluster = history.stateAfter(events);
+    return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), campaigns);
+}
+
+/// A red cross under the text of an election would be taken for a denied vote, so a repair is announced.
+static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex last, const Words& words,
+                      LeadIns& texts) {
+    constexpr raft::EventIndex kFarthest = 100;
+    const auto isMismatch = [](const raft::Because& each) {
+        return each.reason == raft::Reason::appendRefusedMissing || each.reason == raft::Reason::appendRefusedTerm;
+    };
+    raft::TimelineCursor cursor(timeline);
+    for (raft::EventIndex i = std::max(from, last - std::min(last, kFarthest)); i < last; ++i) {
+        const raft::Event event = cursor.event(timeline.branch(), i);
+        if (!event.message || std::none_of(event.reasons.begin(), event.reasons.end(), isMismatch))
+            continue;
+        const raft::Message& refused = *event.message->message;
+        texts[i] = words.say({QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
+                              {cursor.cluster().nameOf(refused.to), cursor.cluster().nameOf(refused.from)}});
+        return;
+    }
+}
+
+/// Names the candidate if there is only one until `last`.
+static std::string textOfCandidacy(const raft::BranchHistory& history, raft::EventIndex candidacy,
+                                   raft::EventIndex last, const Words& words) {
+    const raft::Cluster then = history.stateAfter(candidacy + 1);
+    const raft::Host* host = then.findHost(history.record(candidacy).server);
+    if (!host || host->server.state().role != raft::Role::candidate ||
+        history.previous(last, {raft::mark::kElection}) != candidacy)
+        return words.say(QT_TRANSLATE_NOOP("text", "An election begins."));
+    return words.say({QT_TRANSLATE_NOOP("text", "%1 asks for votes."), {then.nameOf(host->id())}});
+}
+
+LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Timeline& timeline, const Words& words) {
+    const raft::BranchHistory& history = timeline.history();
+    LeadIns texts;
+    const raft::EventIndex last = step.events - 1;
+    const raft::EventRecord outcome = history.record(last);
+    const raft::Cluster before = history.stateAfter(last);
+    const bool endsElection = (outcome.marks & raft::mark::kLeader) != 0 ||
+                              (outcome.kind == raft::EventKind::deliver && before.findHost(outcome.server) &&
+                               before.server(outcome.server).role == raft::Role::candidate);
+    const bool deposes = (outcome.marks & raft::mark::kStepDown) != 0 || !step.stepDown.empty();
+    // The text before may have told of the candidacy.
+    const bool isTold = from > 0 && (history.record(from - 1).marks & raft::mark::kElection) != 0;
+    if (const auto command = firstMarked(history, from, last, raft::mark::kClient); command && !step.sending.empty())
+        texts[*command] = step.sending;
+    else if (const auto candidacy = firstMarked(history, from, last, raft::mark::kElection);
+             candidacy && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
+        texts[*candidacy] = textOfCandidacy(history, *candidacy, last, words);
+    else
+        addRepair(timeline, from, last, words, texts);
+    // During an election, the text about that one stays.
+    if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});
+        stepDown && *stepDown >= from && !step.stepDown.empty() &&
+        (!endsElection || texts.upper_bound(*stepDown) == texts.begin()))
+        texts[*stepDown] = step.stepDown;
+    return texts;
+}
+
+} // namespace scene
