@@ -31200,5 +31200,41 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The log of %1 does not match, so %2 tries an earlier index.</source>
         <translation>Das Log von %1 passt nicht, also versucht %2 einen früheren Index.</translation>
     </message>
+    <message>
+        <source>%1 is to ask for votes at once, without a timeout.</source>
+        <translation>%1 soll sofort um Stimmen bitten, ohne Timeout.</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit that read, so it gives no answer rather than an old one.</source>
+        <translation>%1 kann dieses Lesen nicht committen und antwortet daher lieber gar nicht als veraltet.</translation>
+    </message>
+    <message>
+        <source>This read went through the log.</source>
+        <translation>Dieses Lesen ging über das Log.</translation>
+    </message>
+    <message>
+        <source>%1 can never commit that: another entry %2 is committed already.</source>
+        <translation>%1 kann das nie committen: Ein anderer Eintrag %2 ist schon committet.</translation>
+    </message>
+    <message>
+        <source>Random timeouts have broken the tie.</source>
+        <translation>Zufällige Timeouts haben das Patt aufgelöst.</translation>
+    </message>
+    <message>
+        <source>%1 time out together, and ask for votes in term %2.</source>
+        <translation>Die Timer von %1 laufen zugleich ab, und sie bitten in Term %2 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 is shut down.</source>
+        <translation>%1 wird heruntergefahren.</translation>
+    </message>
+    <message>
+        <source>A client asks %1 for %2, through the log.</source>
+        <translation>Ein Client fragt %1 nach %2, über das Log.</translation>
+    </message>
+    <message>
+        <source>%1 times out, and asks for votes.</source>
+        <translation>Der Timer von %1 läuft ab, und er bittet um Stimmen.</translation>
+    </message>
 </context>
 </TS>

@@ -31168,5 +31168,41 @@ Click to go to the event that wrote it.</source>
         <source>The log of %1 does not match, so %2 tries an earlier index.</source>
         <translation>%1 的日志不匹配，因此 %2 尝试更早的索引。</translation>
     </message>
+    <message>
+        <source>%1 is to ask for votes at once, without a timeout.</source>
+        <translation>%1 应立即请求投票，不必等待超时。</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit that read, so it gives no answer rather than an old one.</source>
+        <translation>%1 无法提交这次读取，因此宁可不回答，也不返回旧值。</translation>
+    </message>
+    <message>
+        <source>This read went through the log.</source>
+        <translation>这次读取经过了日志。</translation>
+    </message>
+    <message>
+        <source>%1 can never commit that: another entry %2 is committed already.</source>
+        <translation>%1 永远无法提交它：另一个条目 %2 已经提交。</translation>
+    </message>
+    <message>
+        <source>Random timeouts have broken the tie.</source>
+        <translation>随机超时打破了僵局。</translation>
+    </message>
+    <message>
+        <source>%1 time out together, and ask for votes in term %2.</source>
+        <translation>%1 同时超时，并在任期 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 is shut down.</source>
+        <translation>%1 被关闭。</translation>
+    </message>
+    <message>
+        <source>A client asks %1 for %2, through the log.</source>
+        <translation>客户端通过日志向 %1 查询 %2。</translation>
+    </message>
+    <message>
+        <source>%1 times out, and asks for votes.</source>
+        <translation>%1 超时，并请求投票。</translation>
+    </message>
 </context>
 </TS>

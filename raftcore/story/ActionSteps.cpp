@@ -7,6 +7,8 @@
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/Followers.h"
 
+#include <algorithm>
+
 namespace raft::story {
 namespace {
 
@@ -313,11 +315,19 @@ private:
                    {telling_.host->id()});
     }
 
+    [[nodiscard]] bool tellTransfer(ServerId target) const {
+        Text text(kTransfers, {telling_.name(), nameOf(target)});
+        const auto isOrder = [](const InFlight& each) { return each.message->kind() == MessageKind::timeoutNow; };
+        if (std::any_of(telling_.event.sent.begin(), telling_.event.sent.end(), isOrder))
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 is to ask for votes at once, without a timeout."),
+                                {nameOf(target)}});
+        return say(std::move(text), {telling_.host->id(), target});
+    }
+
     [[nodiscard]] bool tellOfMembers() const {
         if (const auto* transfer = action_.as<action::Transfer>();
             transfer && telling_.host && telling_.state().transferTarget != 0)
-            return say({kTransfers, {telling_.name(), nameOf(telling_.state().transferTarget)}},
-                       {telling_.host->id(), telling_.state().transferTarget});
+            return tellTransfer(telling_.state().transferTarget);
         if (action_.is<action::Transfer>())
             return say(QT_TRANSLATE_NOOP("text", "The leader is asked to transfer its leadership."));
         if (const auto* add = action_.as<action::AddServer>())

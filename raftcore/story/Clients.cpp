@@ -48,6 +48,28 @@ void Clients::observe(const Telling& telling) {
         tellRoutine(telling);
 }
 
+static bool leadsInVain(const Telling& telling) {
+    const Cluster& cluster = telling.cluster;
+    const bool hasFullDisk = std::any_of(cluster.hosts().begin(), cluster.hosts().end(),
+                                         [](const Host& each) { return each.diskState == DiskState::full; });
+    return isPredictable(cluster) && leads(*telling.host) && !hasFullDisk &&
+           !mayCommitNewEntries(cluster, telling.host->id());
+}
+
+/// A read through the log has just been told as a command. If it is stuck, that is what keeps the read safe.
+static void tellStuckRead(const Telling& telling, const Request& request) {
+    if (request.status != RequestStatus::waiting || !leadsInVain(telling) || telling.steps.empty())
+        return;
+    StoryStep& step = telling.steps.back();
+    if (step.event != telling.event.record.index || step.text.source != kSent)
+        return;
+    step.kind = StoryKind::stuck;
+    step.text = {kAsksThroughLog, {telling.name(), shortened(printable(request.command->key), 24)}};
+    addSentences(step.text, {QT_TRANSLATE_NOOP(
+                                 "text", "%1 cannot commit that read, so it gives no answer rather than an old one."),
+                             {telling.name()}});
+}
+
 void Clients::beginRead(const Telling& telling, const Request& request) {
     const Cluster& cluster = telling.cluster;
     const Host& latest =
@@ -55,17 +77,15 @@ void Clients::beginRead(const Telling& telling, const Request& request) {
             return a.server.state().lastApplied < b.server.state().lastApplied;
         });
     reads_[request.id] = {latest.server.state().lastApplied, latest.store.read(request.command->key)};
-    // A read through the log was told as a command.
+    if (!request.read)
+        return tellStuckRead(telling, request);
     StoryStep* step = telling.actionStep();
-    if (!step || !request.read)
+    if (!step)
         return;
     if (request.status == RequestStatus::answered)
         return telling.dropActionStep();
     step->commands = {unloggedCommand(request)};
-    const ServerId id = telling.host->id();
-    const bool hasFullDisk = std::any_of(cluster.hosts().begin(), cluster.hosts().end(),
-                                         [](const Host& each) { return each.diskState == DiskState::full; });
-    if (isPredictable(cluster) && leads(*telling.host) && !hasFullDisk && !mayCommitNewEntries(cluster, id)) {
+    if (leadsInVain(telling)) {
         step->kind = StoryKind::read;
         addSentences(step->text,
                      {QT_TRANSLATE_NOOP("text", "%1 cannot answer, because no majority confirms that it still leads."),
@@ -96,6 +116,8 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
         else if (telling.reason(Reason::readByLease))
             addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 trusts its lease, and does not check with the others."),
                                 {server}});
+        else if (!request.read)
+            addSentences(text, QT_TRANSLATE_NOOP("text", "This read went through the log."));
     }
     telling.tell(StoryKind::read, std::move(text), {request.server}, {unloggedCommand(request)});
 }

@@ -7,6 +7,7 @@
 
 namespace raft::story {
 
+static constexpr std::size_t kMostDoomed = 64;
 static constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
 static constexpr const char* kHeldUnheard =
     QT_TRANSLATE_NOOP("text", "A majority holds %2, but their answers do not reach %1. So it is not committed.");
@@ -82,8 +83,12 @@ void Commands::followLog(const Telling& telling) {
         if (!telling.isSound && telling.cluster.justDeleted().first > 0)
             tellCommittedDeleted(telling, kept + 1, before.last);
     }
-    if (!telling.isSound)
-        tellArrivalOverCommitted(telling, kept);
+    tellArrivalOverCommitted(telling, kept);
+    // The followers on its side get such an entry too.
+    for (auto& [key, doomed] : doomed_) {
+        if (holdsEntry(log, key.first, key.second))
+            doomed.holders.insert(id);
+    }
     for (Index index = std::max({kept, log.baseIndex(), committed_}) + 1; index <= log.lastIndex(); ++index) {
         const Key key{index, log.termAt(index)};
         // A follower can get an entry that was already called lost.
@@ -126,7 +131,7 @@ void Commands::tellCommittedDeleted(const Telling& telling, Index from, Index la
 }
 
 /// A leader that lacks committed entries puts a new command in the place of one of them.
-void Commands::tellArrivalOverCommitted(const Telling& telling, Index kept) const {
+void Commands::tellArrivalOverCommitted(const Telling& telling, Index kept) {
     const Log& log = telling.state().persistent.log;
     const Index last = log.lastIndex();
     if (!telling.event.action || !leads(*telling.host) || last <= kept || last > committed_ || !log.has(last) ||
@@ -135,9 +140,17 @@ void Commands::tellArrivalOverCommitted(const Telling& telling, Index kept) cons
     const std::vector<IndexedEntry> command{{last, log.at(last)}};
     telling.dropActionStep();
     Text text(kSent, {telling.name(), commandNames(command)});
-    addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 stores it as entry %2, although another entry %2 is committed."),
-                        {telling.name(), number(last)}});
-    telling.tell(StoryKind::command, std::move(text), {telling.host->id()}, command);
+    // In a sound run, this is a leader that has been replaced without knowing it.
+    addSentences(text,
+                 {telling.isSound
+                      ? QT_TRANSLATE_NOOP("text", "%1 can never commit that: another entry %2 is committed already.")
+                      : QT_TRANSLATE_NOOP("text", "%1 stores it as entry %2, although another entry %2 is committed."),
+                  {telling.name(), number(last)}});
+    telling.tell(telling.isSound ? StoryKind::lost : StoryKind::command, std::move(text), {telling.host->id()},
+                 command);
+    if (doomed_.size() < kMostDoomed)
+        doomed_.try_emplace({last, log.termAt(last)}, Open{log.at(last)})
+            .first->second.holders.insert(telling.host->id());
 }
 
 void Commands::noteDeletions(const Telling& telling, Index from) {
@@ -393,7 +406,6 @@ void Commands::tellLost(const Telling& telling, const std::vector<Key>& keys, bo
     ServerSet holders;
     bool wasOnMajority = false;
     for (const Key& key : keys) {
-        constexpr std::size_t kMostDoomed = 64;
         const auto node = open_.extract(key);
         if (!node.mapped().holders.empty() && !node.mapped().isCounted && doomed_.size() < kMostDoomed)
             doomed_.emplace(key, node.mapped());

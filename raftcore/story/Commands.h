@@ -50,7 +50,7 @@ private:
     void followLog(const Telling& telling);
     void noteDeletions(const Telling& telling, Index from);
     void tellCommittedDeleted(const Telling& telling, Index from, Index last);
-    void tellArrivalOverCommitted(const Telling& telling, Index kept) const;
+    void tellArrivalOverCommitted(const Telling& telling, Index kept);
     void tellArrival(const Telling& telling, const IndexedEntry& command, Open& open);
     void tellUnheard(const Telling& telling, const IndexedEntry& command, Open& open) const;
     void tellOpenAtCrash(const Telling& telling) const;

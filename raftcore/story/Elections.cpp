@@ -93,7 +93,7 @@ static Text firstCandidateText(const Telling& telling, Role before) {
     if (telling.reason(Reason::electionTransferred))
         return {QT_TRANSLATE_NOOP("text", "%1 is told to take over, and asks for votes in term %2."), arguments};
     if (telling.host->isGuest() || telling.event.action || before != Role::follower)
-        return {QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2."), arguments};
+        return {kAsksForVotes, arguments};
     return {kHearsNoLeader, arguments};
 }
 
@@ -137,8 +137,7 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
         isPreVoteTold_ = true;
     } else if (attempts_ > 0 && term <= term_) {
         if (isByHand || (term == term_ && candidates_.size() == 1 && attempts_ <= 2))
-            telling.tellOfHost(StoryKind::election, QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2, too."),
-                               {number(term)});
+            telling.tellOfHost(StoryKind::election, kAsksForVotesToo, {number(term)});
         if (term == term_)
             candidates_.insert(id);
     } else {
@@ -165,8 +164,7 @@ void Elections::tryAgain(const Telling& telling) {
     if (isSplit_ && attempts_ > 2)
         return;
     if ((isDefeatTold_ && attempts_ <= 2) || term_ <= won_ || (telling.host->isGuest() && !telling.cluster.isLive())) {
-        telling.tellOfHost(StoryKind::election, QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2."), {term})
-            .isMinor = attempts_ > 1;
+        telling.tellOfHost(StoryKind::election, kAsksForVotes, {term}).isMinor = attempts_ > 1;
         return;
     }
     Text text(attempts_ > 2 && knowsAttempts_

@@ -319,8 +319,16 @@ void placeFailedElections(Text& victory, bool areTold) {
     victory.next.erase(failed);
 }
 
+/// Whether these steps end with a split vote, or with the next candidacies that nobody has had a hand in.
+bool endsWithSplitVote(StepRun steps) {
+    const auto last =
+        std::find_if(steps.rbegin(), steps.rend(), [](const StoryStep& each) { return each.kind != Kind::election; });
+    return last != steps.rend() && last->text.source == kVotesSplit;
+}
+
 /// Leaves out what an earlier step has said, and an aside that would stand before the news.
-Steps withShortTexts(Steps steps) {
+Steps withShortTexts(Steps steps, const Cluster& end) {
+    const bool hasRandomTimeouts = end.timing().electionTimeout.low < end.timing().electionTimeout.high;
     bool areVotersNamed = false;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         Text& text = steps[i].text;
@@ -330,7 +338,10 @@ Steps withShortTexts(Steps steps) {
             text.source = kBeginsJointInShort;
         if (text.next.size() > 1 && text.next.front().source == kKeptOnDisk)
             text.next.erase(text.next.begin());
-        placeFailedElections(text, i > 0 && steps[i - 1].kind == Kind::noWinner);
+        const bool breaksTie = isVictory(text) && endsWithSplitVote(StepRun(steps).first(i));
+        placeFailedElections(text, breaksTie || (i > 0 && steps[i - 1].kind == Kind::noWinner));
+        if (breaksTie && hasRandomTimeouts)
+            addSentences(text, QT_TRANSLATE_NOOP("text", "Random timeouts have broken the tie."));
         // The step of the read says the same in plain words.
         if (steps[i].kind == Kind::violation && i > 0 && steps[i - 1].kind == Kind::read &&
             steps[i - 1].event == steps[i].event && !steps[i - 1].text.next.empty())
@@ -484,6 +495,42 @@ Steps withOneStepPerEvent(const Steps& steps) {
     });
 }
 
+/// "S2 and S5 time out together, and ask for votes in term 2."
+Steps withTimeoutsAsOne(const Steps& steps, const Cluster& names) {
+    const auto asks = [](const StoryStep& step, const char* sentence) {
+        return step.text.source == kTimerRunsOut && step.text.next.size() == 1 &&
+               step.text.next.front().source == sentence;
+    };
+    const auto termOf = [](const StoryStep& step) { return step.text.next.front().arguments.back(); };
+    const auto continues = [&](StepRun run, const StoryStep& next) {
+        return asks(run.front(), kAsksForVotes) && asks(next, kAsksForVotesToo) && next.time == run.front().time &&
+               termOf(next) == termOf(run.front());
+    };
+    return mergedRuns(steps, continues, [&](StepRun run) {
+        StoryStep all = unionOf(run, Kind::action);
+        ServerSet candidates;
+        for (const ServerId id : all.servers)
+            candidates.insert(id);
+        all.text = {QT_TRANSLATE_NOOP("text", "%1 time out together, and ask for votes in term %2."),
+                    {serverNames(candidates, names), termOf(run.front())}};
+        return all;
+    });
+}
+
+/// A server that has handed over its leadership, and is stopped by the next action, has not had an accident.
+void nameShutdowns(Steps& steps) {
+    ServerId leaving = 0;
+    bool hasLeft = false;
+    for (StoryStep& step : steps) {
+        if (step.text.source == kCrashes && hasLeft && step.servers.front() == leaving)
+            step.text.source = QT_TRANSLATE_NOOP("text", "%1 is shut down.");
+        if (step.kind == Kind::action)
+            leaving = step.text.source == kTransfers ? step.servers.front() : 0;
+        hasLeft = leaving != 0 &&
+                  (step.kind == Kind::stepsDown || step.kind == Kind::leader || (hasLeft && step.kind != Kind::action));
+    }
+}
+
 } // namespace
 
 std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) {
@@ -493,10 +540,12 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) 
     steps = withoutRepeatedFailures(steps);
     markRoutineEndsOfJoint(steps);
     const bool isSubject = isAboutElections(steps);
-    steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps)), steps, isSubject);
+    steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(steps, end)));
     steps = withLossesAsOne(withCrashesAsOne(withRepairsAsOne(steps, end), end), end);
-    return withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(steps)));
+    steps = withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(steps)));
+    nameShutdowns(steps);
+    return withTimeoutsAsOne(steps, end);
 }
 
 /// Whether a step ends something, so that it is a better end than a list of who leads and who is stopped.

@@ -10,6 +10,9 @@ namespace raft::story {
 
 /// Sentences that folding or a title has to recognise.
 inline constexpr const char* kSent = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1.");
+inline constexpr const char* kAsksThroughLog = QT_TRANSLATE_NOOP("text", "A client asks %1 for %2, through the log.");
+inline constexpr const char* kAsksForVotes = QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2.");
+inline constexpr const char* kAsksForVotesToo = QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2, too.");
 inline constexpr const char* kCrashes = QT_TRANSLATE_NOOP("text", "%1 crashes.");
 inline constexpr const char* kRestarts = QT_TRANSLATE_NOOP("text", "%1 restarts.");
 inline constexpr const char* kKeepsMajority =

@@ -61,7 +61,7 @@ Text stepDownOf(const StoryStep& step) {
 
 Text shortestTextOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
-    if (step.kind == Kind::lost)
+    if (step.kind == Kind::lost || text.source == kAsksThroughLog)
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
         return {text.source == kOneCommitted ? QT_TRANSLATE_NOOP("text", "%1 is committed.")

@@ -99,7 +99,7 @@ TEST_F(Story, ShorteningKeepsTheCausesOfALoss) {
 TEST_F(Story, AnElectionThatIsTheSubjectIsNotFolded) {
     openShipped("split-vote");
     fold();
-    for (const char* part : {"S2 asks for votes in term 1, too", "split 2:2 between S1 and S2", "S1 wins term 2"})
+    for (const char* part : {"S1 and S2 time out together", "split 2:2 between S1 and S2", "S1 wins term 2"})
         EXPECT_TRUE(says(part)) << part << "\n" << all();
 }
 

@@ -33,6 +33,21 @@ TEST_F(StepsOfExports, FiveActionsGiveShortExportsThatEndOnTheOutcome) {
     }
 }
 
+TEST_F(StepsOfExports, EveryCommandOfTheAuthorIsInTheList) {
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(400); ++seed) {
+        open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
+        Texts listed;
+        for (const ExportedSteps all = listedSteps(*source_, always).value(); const ExportedStep& step : all)
+            listed.push_back(step.text);
+        for (const raft::PlacedAction& placed : source_->timeline().history().actions()) {
+            const auto* submit = placed.action.as<raft::action::Submit>();
+            EXPECT_TRUE(!submit || has(listed, "x=" + submit->command.value))
+                << "seed " << seed << ", event " << placed.event << "\n"
+                << raft::listOf(listed, "\n");
+        }
+    }
+}
+
 TEST_F(StepsOfExports, NoExportEndsBeforeTheLastActionOrHidesANewLeader) {
     for (std::uint32_t seed = 1; seed <= tests::runsHere(200); ++seed) {
         SCOPED_TRACE("seed " + std::to_string(seed));
@@ -181,7 +196,7 @@ TEST_F(StepsOfExports, AnElectionAndACommandMoveUnderTheirOwnTexts) {
             duringCommand.insert(text);
     }
     const std::string leader = raft::number(source_->timeline().history().end().leader());
-    EXPECT_EQ(duringElection, std::set<std::string>{"S" + leader + " asks for votes."});
+    EXPECT_EQ(duringElection, std::set<std::string>{"S" + leader + " times out, and asks for votes."});
     EXPECT_EQ(duringCommand, std::set<std::string>{"A client sends x=3 to S" + leader + "."})
         << "it is not committed yet";
     EXPECT_FALSE(has(textsOfGif(), "asks for votes")) << "it is no step of the list";

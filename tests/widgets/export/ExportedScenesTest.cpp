@@ -471,6 +471,58 @@ TEST_F(StepsOfExports, EachServerThatGivesUpAnEntryHasItsArrow) {
     EXPECT_EQ(receivers, (std::set<raft::ServerId>{1, 2}));
 }
 
+/// S3 is cut off, and S1 has committed in its place when this action comes.
+static raft::Scenario lateAtOldLeader(const std::string& action) {
+    return raft::readScenario(
+               R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "actions": [
+        {"at": 376, "do": "submit", "server": "leader", "command": "set x 1"}, {"at": 540, "do": "partition", "groups": [[3]]},
+        {"at": 815, "do": "submit", "server": "leader", "command": "set x 2"}, {"at": 1126, "server": 3, )" +
+               action + R"(}, {"at": 1281, "do": "healAll"}], "ends": {"main": 171}})")
+        .value();
+}
+
+TEST_F(StepsOfExports, AWriteToALeaderThatIsAlreadyReplacedIsToldUntilItIsGivenUp) {
+    open(lateAtOldLeader(R"("do": "submit", "command": "set x 3")"));
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "A client sends x=3 to S3. S3 can never commit that")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "gave up x=3")) << raft::listOf(told, "\n");
+    }
+}
+
+TEST_F(StepsOfExports, AReadThroughTheLogIsSaidToWaitRatherThanBeStale) {
+    open(lateAtOldLeader(R"("do": "read", "key": "x", "mode": "log")"));
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "through the log. S3 cannot commit that read")) << raft::listOf(told, "\n");
+}
+
+TEST_F(StepsOfExports, ASplitVoteBeginsInOneStepAndEndsByRandomTimeouts) {
+    open(raft::readScenario(
+             R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 5, "seed": 0}, "actions": [
+        {"at": 252.75, "do": "submit", "server": "leader", "command": "set x 1"}, {"at": 401.396, "do": "stop", "server": 3},
+        {"at": 580.962, "do": "timeout", "server": 2}, {"at": 580.962, "do": "timeout", "server": 5}], "ends": {"main": 114}})")
+             .value());
+    EXPECT_TRUE(has(texts(StepsFor::figure), "Random timeouts have broken the tie."));
+    std::set<raft::ServerId> senders;
+    for (const scene::FigureArrow& arrow : arrowsOfStep("S2 and S5 time out together"))
+        senders.insert(arrow.message.message->from);
+    EXPECT_EQ(senders, (std::set<raft::ServerId>{2, 5}));
+}
+
+TEST_F(StepsOfExports, ALeaderThatHasHandedOverIsShutDownAndNotCrashed) {
+    const auto stoppedAt = [this](const std::string& time) {
+        open(raft::readScenario(
+                 R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "actions": [
+            {"at": 500, "do": "setOptions", "leadershipTransfer": true}, {"at": 500, "do": "transfer", "to": 1},
+            {"do": "stop", "server": 3, "at": )" +
+                 time + R"(}], "ends": {"main": 70}})")
+                 .value());
+        return texts();
+    };
+    EXPECT_TRUE(has(stoppedAt("600"), "S3 is shut down."));
+    EXPECT_TRUE(has(texts(StepsFor::figure), "at once, without a timeout"));
+    EXPECT_TRUE(has(stoppedAt("501"), "S3 crashes")) << "it still leads then";
+}
+
 TEST_F(StepsOfExports, AFigureHasEachSideOfAPartitionInOnePiece) {
     settings_.paper = QSizeF(kPage, 0);
     open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 5}, "actions": [

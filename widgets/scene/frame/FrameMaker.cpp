@@ -2,6 +2,7 @@
 #include "widgets/scene/frame/FrameMaker.h"
 
 #include "raftcore/simulation/actions/NetworkActions.h"
+#include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/Details.h"
 #include "widgets/scene/frame/StageFacts.h"
@@ -214,6 +215,15 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     for (const raft::InFlight& flight : last.sent) {
         if ((!last.message && (!isRoutine || !isBeat(*flight.message))) ||
             flight.message->kind() == raft::MessageKind::installSnapshot)
+            arrows.push_back(arrowUnderWay(flight, cluster));
+    }
+    // Timers that somebody lets run out together are told in one step.
+    const auto isTimeout = [&](raft::EventIndex event) {
+        const raft::PlacedAction* placed = history.actionAt(event);
+        return placed && placed->action.is<raft::action::Timeout>() && history.record(event).time == last.record.time;
+    };
+    for (raft::EventIndex event = events - 1; event > 0 && isTimeout(event) && isTimeout(event - 1); --event) {
+        for (const raft::InFlight& flight : book_.at(event - 1).event.sent)
             arrows.push_back(arrowUnderWay(flight, cluster));
     }
     // What a crash or a cut does depends on the entries and votes that are under way.

@@ -23,7 +23,9 @@ std::string replacedCommands(raft::ServerId server, const std::vector<LostFact>&
     std::vector<std::string> commands;
     for (const EntryFact& entry : replacedIn(server, lost)) {
         const auto isIt = [&](const LostFact& each) { return each.server == server && each.lost.entry == entry; };
-        if (commands.emplace_back(std::find_if(lost.begin(), lost.end(), isIt)->lost.command).empty())
+        commands.push_back(std::find_if(lost.begin(), lost.end(), isIt)->lost.command);
+        // For a read, "was x?" would be taken for a question.
+        if (commands.back().empty() || commands.back().ends_with('?'))
             return {};
     }
     return raft::listOf(commands);

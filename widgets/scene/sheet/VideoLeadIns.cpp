@@ -49,7 +49,10 @@ static std::string textOfCandidacy(const raft::BranchHistory& history, raft::Eve
     if (!host || host->server.state().role != raft::Role::candidate ||
         history.previous(last, {raft::mark::kElection}) != candidacy)
         return words.say(QT_TRANSLATE_NOOP("text", "An election begins."));
-    return words.say({QT_TRANSLATE_NOOP("text", "%1 asks for votes."), {then.nameOf(host->id())}});
+    return words.say({history.record(candidacy).kind == raft::EventKind::deliver
+                          ? QT_TRANSLATE_NOOP("text", "%1 asks for votes.")
+                          : QT_TRANSLATE_NOOP("text", "%1 times out, and asks for votes."),
+                      {then.nameOf(host->id())}});
 }
 
 LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Timeline& timeline, const Words& words) {
