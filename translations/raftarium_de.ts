@@ -31236,5 +31236,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%1 times out, and asks for votes.</source>
         <translation>Der Timer von %1 läuft ab, und er bittet um Stimmen.</translation>
     </message>
+    <message>
+        <source>What is committed survives a crash of all servers</source>
+        <translation>Was committet ist, übersteht den Absturz aller Server</translation>
+    </message>
 </context>
 </TS>

@@ -31204,5 +31204,9 @@ Click to go to the event that wrote it.</source>
         <source>%1 times out, and asks for votes.</source>
         <translation>%1 超时，并请求投票。</translation>
     </message>
+    <message>
+        <source>What is committed survives a crash of all servers</source>
+        <translation>已提交的内容在所有服务器崩溃后依然存在</translation>
+    </message>
 </context>
 </TS>

@@ -66,7 +66,7 @@ Text noElectionText(const Cluster& cluster) {
         return host.server.state().configuration.voters == cluster.servers();
     };
     if (running == 0)
-        return QT_TRANSLATE_NOOP("text", "No server runs.");
+        return kNoServerRuns;
     if (2 * running > cluster.hosts().size() || !std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))
         return QT_TRANSLATE_NOOP("text", "No server reaches a majority, so nobody can be elected.");
     return {running == 1 ? QT_TRANSLATE_NOOP("text", "Only %1 of %2 servers runs, so nobody can be elected.")

@@ -19,5 +19,6 @@ ServerSet answersUnderWay(const Cluster& cluster, ServerId asker);
 bool mayElect(const Cluster& cluster);
 /// The reason for that: "Only 2 of 5 servers run, so nobody can be elected."
 Text noElectionText(const Cluster& cluster);
+inline constexpr const char* kNoServerRuns = QT_TRANSLATE_NOOP("text", "No server runs.");
 
 } // namespace raft::explaining

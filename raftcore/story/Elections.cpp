@@ -31,8 +31,7 @@ static void tellStepDown(const Telling& telling, Term led) {
     const bool isOldRequest =
         sender && telling.event.message->message->kind() == MessageKind::requestVote && leads(*sender);
     if (telling.reason(Reason::quorumLost))
-        telling.tellOfHost(StoryKind::stepsDown,
-                           QT_TRANSLATE_NOOP("text", "%1 has not heard from a majority for too long, and steps down."));
+        telling.tellOfHost(StoryKind::stepsDown, kLosesQuorum);
     else if (telling.reason(Reason::leaderRemoved))
         telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 is no longer a voter, and steps down."));
     else if (term > led && telling.host->knows(part::kCurrentTerm) && isOldRequest)

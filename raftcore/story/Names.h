@@ -34,6 +34,8 @@ inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins
 inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down.");
 inline constexpr const char* kHearsOfTermLate =
     QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from a late request for its vote, and steps down.");
+inline constexpr const char* kLosesQuorum =
+    QT_TRANSLATE_NOOP("text", "%1 has not heard from a majority for too long, and steps down.");
 inline constexpr const char* kStillActsAsLeader =
     QT_TRANSLATE_NOOP("text", "%1 has not heard of term %2, and still acts as leader.");
 inline constexpr const char* kNoWinnerBefore = QT_TRANSLATE_NOOP("text", "Term %1 had no winner.");

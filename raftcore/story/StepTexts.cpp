@@ -52,16 +52,25 @@ bool tellsSendingAndCommit(const StoryStep& step) {
     return step.text.source == kOneCommitted || step.text.source == kSomeCommitted;
 }
 
+Text withoutTimeout(Text text) {
+    if (text.source == kTimesOutWithVote || text.source == kTimesOutWithVotes)
+        text.source = text.source == kTimesOutWithVote ? kWinsWithVote : kWinsWithVotes;
+    for (Text& each : text.next)
+        each = withoutTimeout(std::move(each));
+    return text;
+}
+
 Text sendingOf(const StoryStep& step) { return {kSent, step.text.arguments}; }
 
 Text stepDownOf(const StoryStep& step) {
-    const bool beginsSo = step.text.source == kHearsOfTerm || step.text.source == kHearsOfTermLate;
+    const bool beginsSo =
+        step.text.source == kHearsOfTerm || step.text.source == kHearsOfTermLate || step.text.source == kLosesQuorum;
     return beginsSo && !step.text.next.empty() ? firstSentenceOf(step.text) : Text();
 }
 
 Text shortestTextOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
-    if (step.kind == Kind::lost || text.source == kAsksThroughLog)
+    if (step.kind == Kind::lost || text.source == kAsksThroughLog || text.source == kLosesQuorum)
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
         return {text.source == kOneCommitted ? QT_TRANSLATE_NOOP("text", "%1 is committed.")

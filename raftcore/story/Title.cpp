@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/Title.h"
 
+#include "raftcore/explain/Majorities.h"
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/Names.h"
 
@@ -14,9 +15,14 @@ static Text titleOfChange(std::span<const StoryStep> steps) {
     const ServerId leader = steps.front().servers.empty() ? 0 : steps.front().servers.front();
     Text title = QT_TRANSLATE_NOOP("text", "The cluster elects a new leader");
     bool hasCommitted = false;
+    const bool stopsAll = std::any_of(steps.begin(), steps.end(), [](const StoryStep& each) {
+        return std::count(each.text.next.begin(), each.text.next.end(), Text(explaining::kNoServerRuns)) > 0;
+    });
     for (const StoryStep& step : steps) {
         const bool hitsLeader = leader == 0 || std::count(step.servers.begin(), step.servers.end(), leader) > 0;
         hasCommitted = hasCommitted || step.kind == StoryKind::committed;
+        if (hitsLeader && step.text.source == story::kCrashes && hasCommitted && stopsAll)
+            return QT_TRANSLATE_NOOP("text", "What is committed survives a crash of all servers");
         if (hitsLeader && step.text.source == story::kCrashes && !step.commands.empty())
             return QT_TRANSLATE_NOOP("text", "A leader crashes before it has committed");
         if (hitsLeader && step.text.source == story::kCrashes)

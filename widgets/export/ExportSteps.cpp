@@ -181,6 +181,8 @@ void addMissingSteps(ExportSource& source, raft::BranchId branch, const Story& s
 /// Adds the steps of a branch's story to its captions. A caption replaces the text of the step at its moment.
 void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor use, ExportedSteps& steps) {
     const bool proposes = steps.empty() || source.mixesStory();
+    for (raft::StoryStep& step : story)
+        step.text = use == StepsFor::video ? raft::withoutTimeout(step.text) : step.text;
     const raft::EventIndex turn = turningPointOf(story, source.timeline(), branch);
     std::set<raft::EventIndex> kept{turn};
     raft::shorten(story, kMostListed, kept);

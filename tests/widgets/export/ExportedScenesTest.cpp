@@ -64,7 +64,7 @@ TEST_F(StepsOfExports, APowerCutShowsTheClusterDownBeforeItRestarts) {
              .value());
     EXPECT_LT(stepWith("S1, S2 and S3 crash.").moment.events, stepWith("S1, S2 and S3 restart.").moment.events);
     EXPECT_TRUE(has(texts(), "times out, and wins term 2")) << raft::listOf(texts(), "\n");
-    EXPECT_EQ(source_->title(), "What is committed survives a leader's crash");
+    EXPECT_EQ(source_->title(), "What is committed survives a crash of all servers");
 }
 
 TEST_F(StepsOfExports, AFigureJoinsAnActionToItsOutcomeBeforeItDropsOne) {
@@ -521,6 +521,22 @@ TEST_F(StepsOfExports, ALeaderThatHasHandedOverIsShutDownAndNotCrashed) {
     EXPECT_TRUE(has(stoppedAt("600"), "S3 is shut down."));
     EXPECT_TRUE(has(texts(StepsFor::figure), "at once, without a timeout"));
     EXPECT_TRUE(has(stoppedAt("501"), "S3 crashes")) << "it still leads then";
+}
+
+TEST_F(StepsOfExports, AVideoTellsATimeoutOnce) {
+    open(staleLeader());
+    ASSERT_TRUE(has(texts(), "times out, and wins"));
+    EXPECT_FALSE(has(textsOfGif(), "times out, and wins"));
+}
+
+TEST_F(StepsOfExports, AVideoAboutCheckQuorumKeepsTheSteppingDown) {
+    open(raft::readScenario(
+             R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "actions": [
+        {"at": 400, "do": "setOptions", "checkQuorum": true}, {"at": 650, "do": "submit", "server": "leader", "command": "set x 1"},
+        {"at": 900, "do": "partition", "groups": [[3]]}, {"at": 1600, "do": "submit", "server": "leader", "command": "set x 2"},
+        {"at": 1850, "do": "healAll"}], "ends": {"main": 230}})")
+             .value());
+    EXPECT_TRUE(has(textsOfGif(), "has not heard from a majority")) << raft::listOf(textsOfGif(), "\n");
 }
 
 TEST_F(StepsOfExports, AFigureHasEachSideOfAPartitionInOnePiece) {

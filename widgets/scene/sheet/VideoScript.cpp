@@ -578,6 +578,15 @@ private:
         while (static_cast<double>(script_.frames.size()) < std::round(due_ * plan_.rate))
             addFrame(static_cast<double>(script_.frames.size()) >= settled);
     }
+    /// A stepping down that was told two texts ago would seem to happen again.
+    [[nodiscard]] SheetText shownText(std::size_t beat) const {
+        SheetText text = beats_[beat].text;
+        const std::string& told = beats_[beat].stepDown;
+        if (beat > 1 && beats_[beat - 2].isLeadIn && beats_[beat - 2].text.main == told &&
+            text.main.starts_with(told) && text.main.size() > told.size())
+            text.main.erase(0, text.main.find_first_not_of(' ', told.size()));
+        return text;
+    }
     void play() {
         // Without an author's word about it, a glimpse of a later moment would be taken for the beginning.
         const raft::EventIndex first = beats_.front().events;
@@ -592,7 +601,7 @@ private:
         for (std::size_t i = 0; i < beats_.size(); ++i) {
             timeline_.seek(beats_[i].events);
             if (i == 0 || !staysAfter(i - 1))
-                script_.texts.push_back(beats_[i].text);
+                script_.texts.push_back(shownText(i));
             stay(beats_[i].still);
             if (i + 1 < beats_.size())
                 move(i);
