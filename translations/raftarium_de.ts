@@ -31189,8 +31189,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>CheckQuorum wird eingeschaltet: Ein Leader tritt jetzt zurück, wenn er von keiner Mehrheit hört.</translation>
     </message>
     <message>
-        <source>The missing entries were no longer in the log of %1.</source>
-        <translation>Die fehlenden Einträge waren nicht mehr im Log von %1.</translation>
+        <source>Some missing entries were no longer in the log of %1.</source>
+        <translation>Manche fehlenden Einträge waren nicht mehr im Log von %1.</translation>
     </message>
     <message>
         <source>First without %1, then with it</source>
@@ -31239,6 +31239,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>What is committed survives a crash of all servers</source>
         <translation>Was committet ist, übersteht den Absturz aller Server</translation>
+    </message>
+    <message>
+        <source>%1 hears of term %2 from %3, and steps down.</source>
+        <translation>%1 erfährt durch %3 von Term %2 und tritt zurück.</translation>
+    </message>
+    <message>
+        <source>Entry %1: both the old and the new voters.</source>
+        <translation>Eintrag %1: die alten und die neuen Wähler zugleich.</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2 without a vote.</source>
+        <translation>Eintrag %1: %2 ohne Stimme.</translation>
+    </message>
+    <message>
+        <source>Entry %1: the voters are %2.</source>
+        <translation>Eintrag %1: Wähler sind %2.</translation>
     </message>
 </context>
 </TS>

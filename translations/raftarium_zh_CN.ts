@@ -31157,8 +31157,8 @@ Click to go to the event that wrote it.</source>
         <translation>开启 CheckQuorum：领导者收不到多数派的消息就会退位。</translation>
     </message>
     <message>
-        <source>The missing entries were no longer in the log of %1.</source>
-        <translation>缺少的条目已不在 %1 的日志中。</translation>
+        <source>Some missing entries were no longer in the log of %1.</source>
+        <translation>部分缺少的条目已不在 %1 的日志中。</translation>
     </message>
     <message>
         <source>First without %1, then with it</source>
@@ -31207,6 +31207,22 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>What is committed survives a crash of all servers</source>
         <translation>已提交的内容在所有服务器崩溃后依然存在</translation>
+    </message>
+    <message>
+        <source>%1 hears of term %2 from %3, and steps down.</source>
+        <translation>%1 从 %3 得知任期 %2，于是退位。</translation>
+    </message>
+    <message>
+        <source>Entry %1: both the old and the new voters.</source>
+        <translation>条目 %1：新旧两组投票成员并存。</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2 without a vote.</source>
+        <translation>条目 %1：%2 没有投票权。</translation>
+    </message>
+    <message>
+        <source>Entry %1: the voters are %2.</source>
+        <translation>条目 %1：投票成员是 %2。</translation>
     </message>
 </context>
 </TS>

@@ -312,7 +312,8 @@ void placeFailedElections(Text& victory, bool areTold) {
     });
     if (failed == victory.next.end() || !isVictory(victory))
         return;
-    if (!areTold) {
+    // One step tells only one of them.
+    if (!areTold || failed->source == kNoWinnersBefore) {
         victory.source = failed->source == kNoWinnerBefore ? kWinsAfterFailure : kWinsAfterFailures;
         victory.arguments.back() = failed->arguments.front();
     }
@@ -523,7 +524,7 @@ void nameShutdowns(Steps& steps) {
     bool hasLeft = false;
     for (StoryStep& step : steps) {
         if (step.text.source == kCrashes && hasLeft && step.servers.front() == leaving)
-            step.text.source = QT_TRANSLATE_NOOP("text", "%1 is shut down.");
+            step.text.source = kIsShutDown;
         if (step.kind == Kind::action)
             leaving = step.text.source == kTransfers ? step.servers.front() : 0;
         hasLeft = leaving != 0 &&

@@ -167,7 +167,7 @@ void Followers::checkCaughtUp(const Telling& telling) {
               {telling.name(), commandNames(got)});
     // The snapshot was sent while the server was away, so no step has told why.
     if (repair.hasSnapshot && !repair.getsSnapshot)
-        addSentences(text, {QT_TRANSLATE_NOOP("text", "The missing entries were no longer in the log of %1."),
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "Some missing entries were no longer in the log of %1."),
                             {telling.cluster.nameOf(leader)}});
     if (!repair.gaveUp.empty())
         addSentences(text, {kGaveUp, {telling.name(), commandNames(repair.gaveUp)}});

@@ -32,6 +32,9 @@ inline constexpr const char* kHearsNoLeader =
 inline constexpr const char* kWinsWithVote = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.");
 inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3.");
 inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down.");
+inline constexpr const char* kHearsOfTermFrom =
+    QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from %3, and steps down.");
+inline constexpr const char* kIsShutDown = QT_TRANSLATE_NOOP("text", "%1 is shut down.");
 inline constexpr const char* kHearsOfTermLate =
     QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from a late request for its vote, and steps down.");
 inline constexpr const char* kLosesQuorum =

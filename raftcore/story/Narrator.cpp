@@ -155,6 +155,8 @@ void Narrator::observeAction(const Telling& telling) {
     const auto* stop = telling.event.action->as<action::Stop>();
     if (stop && isHarmless &&
         !telling.cluster.server(telling.cluster.leader()).configuration.members().contains(stop->server)) {
+        if (step->text.source == kCrashes)
+            step->text.source = kIsShutDown;
         addSentences(step->text, {QT_TRANSLATE_NOOP("text", "%1 is not a member, so the cluster does not miss it."),
                                   {telling.cluster.nameOf(stop->server)}});
     } else if (changesLinks && (now != prospect_ || isHarmless) && now != Prospect::unknown) {

@@ -52,19 +52,26 @@ bool tellsSendingAndCommit(const StoryStep& step) {
     return step.text.source == kOneCommitted || step.text.source == kSomeCommitted;
 }
 
-Text withoutTimeout(Text text) {
-    if (text.source == kTimesOutWithVote || text.source == kTimesOutWithVotes)
-        text.source = text.source == kTimesOutWithVote ? kWinsWithVote : kWinsWithVotes;
-    for (Text& each : text.next)
-        each = withoutTimeout(std::move(each));
+Text withoutTimeout(const StoryStep& step) {
+    if (step.kind != Kind::leader && !isRefusedForItsLog(step))
+        return step.text;
+    std::vector<Text> sentences = step.text.next;
+    sentences.insert(sentences.begin(), firstSentenceOf(step.text));
+    Text text;
+    for (Text& each : sentences) {
+        if (each.source == kTimesOutWithVote || each.source == kTimesOutWithVotes)
+            each.source = each.source == kTimesOutWithVote ? kWinsWithVote : kWinsWithVotes;
+        if (each.source != kTimerRunsOut && each.source != kHearsNoLeader)
+            addSentences(text, std::move(each));
+    }
     return text;
 }
 
 Text sendingOf(const StoryStep& step) { return {kSent, step.text.arguments}; }
 
 Text stepDownOf(const StoryStep& step) {
-    const bool beginsSo =
-        step.text.source == kHearsOfTerm || step.text.source == kHearsOfTermLate || step.text.source == kLosesQuorum;
+    const bool beginsSo = step.text.source == kHearsOfTerm || step.text.source == kHearsOfTermFrom ||
+                          step.text.source == kHearsOfTermLate || step.text.source == kLosesQuorum;
     return beginsSo && !step.text.next.empty() ? firstSentenceOf(step.text) : Text();
 }
 

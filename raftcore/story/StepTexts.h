@@ -16,8 +16,8 @@ Text firstSentenceOf(Text text);
 /// A step's text without the asides that the picture shows anyway.
 Text briefTextOf(const StoryStep& step);
 
-/// A victory without the timeout that has led to it, for a video, which tells that at its own moment.
-Text withoutTimeout(Text text);
+/// The outcome of an election without the timeout that has led to it. A video tells that at its own moment.
+Text withoutTimeout(const StoryStep& step);
 
 /// Whether the first sentence of a folded step says that commands are sent and committed.
 bool tellsSendingAndCommit(const StoryStep& step);

@@ -182,7 +182,7 @@ void addMissingSteps(ExportSource& source, raft::BranchId branch, const Story& s
 void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor use, ExportedSteps& steps) {
     const bool proposes = steps.empty() || source.mixesStory();
     for (raft::StoryStep& step : story)
-        step.text = use == StepsFor::video ? raft::withoutTimeout(step.text) : step.text;
+        step.text = use == StepsFor::video ? raft::withoutTimeout(step) : step.text;
     const raft::EventIndex turn = turningPointOf(story, source.timeline(), branch);
     std::set<raft::EventIndex> kept{turn};
     raft::shorten(story, kMostListed, kept);
@@ -190,9 +190,10 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     raft::shorten(proposed, static_cast<std::size_t>(std::lround(kUsualSteps * sizeOfScene(source, branch))), kept);
     if (skipsToEnd(proposed, story))
         kept.insert(proposed.back().event);
-    // A video opens on a cluster that has its leader, unless somebody has had a hand in that election.
-    if (use == StepsFor::video && proposed.size() > 2 && proposed.front().kind == raft::StoryKind::leader &&
-        proposed.front().event != turn && !source.timeline().history(branch).actions().empty() &&
+    // A video or a full figure opens on a cluster that has its leader, unless somebody has had a hand in that election.
+    if (use != StepsFor::slides && proposed.size() > (use == StepsFor::video ? 2 : kMostPanels) &&
+        proposed.front().kind == raft::StoryKind::leader && proposed.front().event != turn &&
+        !source.timeline().history(branch).actions().empty() &&
         source.timeline().history(branch).actions().front().event > proposed.front().event)
         proposed.erase(proposed.begin());
     Story unaided = proposed;
@@ -227,6 +228,9 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
             // The election that a run begins with only sets the scene.
             if (&step != &story.front() || step.kind == raft::StoryKind::action)
                 listed->shortest = pictureWords().say(raft::shortestTextOf(step));
+            // A crown must not vanish without a word.
+            if (listed->shortest.empty())
+                listed->shortest = step.kind == raft::StoryKind::stepsDown ? listed->brief : listed->stepDown;
             // The outcome stays longest, and whole.
             if (listed->isProposed && step.event == proposed.back().event)
                 listed->shortest = listed->brief;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/FigureSheet.h"
 
+#include "raftcore/story/Names.h"
 #include "widgets/export/ExportSteps.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/scene/panels/Legend.h"
@@ -147,18 +148,59 @@ static bool cutsCommands(ExportSource& source, const ExportedStep& step, const s
     return !commands.empty();
 }
 
-/// Returns where it ends.
-static double drawShortCommands(scene::Sketch& sketch, const std::map<std::string, std::set<std::string>>& commands,
-                                const scene::Rect& place) {
-    constexpr std::size_t kMostNamed = 8;
-    constexpr scene::Font kFont{13, scene::Weight::regular};
+/// A note below a figure explains at most this many entries.
+static constexpr std::size_t kMostExplained = 8;
+
+static raft::Text noteOfShortCommands(const std::map<std::string, std::set<std::string>>& commands) {
     std::vector<std::string> named;
     for (const auto& [value, whole] : commands)
         named.insert(named.end(), whole.begin(), whole.end());
-    if (named.empty() || named.size() > kMostNamed)
+    if (named.empty() || named.size() > kMostExplained)
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "Narrow entries show only the value of a command: %1."), {raft::listOf(named)}};
+}
+
+/// By index and term.
+using ExplainedEntries = std::map<std::pair<raft::Index, raft::Term>, raft::Text>;
+
+/// A configuration's cell has no room for its members.
+static void addConfigurations(const raft::Cluster& cluster, ExplainedEntries& explained) {
+    for (const raft::Host& host : cluster.hosts()) {
+        const raft::Log& log = host.server.state().persistent.log;
+        for (raft::Index index = log.lastIndex(); log.has(index); --index) {
+            const raft::Configuration* members = log.at(index).configuration();
+            if (!members)
+                continue;
+            const scene::EntryFact fact = scene::entryFact(cluster, index, log.at(index), {});
+            const char* sentence = fact.isJoint
+                                       ? QT_TRANSLATE_NOOP("text", "Entry %1: both the old and the new voters.")
+                                   : fact.addsLearner ? QT_TRANSLATE_NOOP("text", "Entry %1: %2 without a vote.")
+                                                      : QT_TRANSLATE_NOOP("text", "Entry %1: the voters are %2.");
+            explained[{index, fact.term}] = {
+                sentence,
+                {raft::number(index),
+                 raft::story::serverNames(fact.addsLearner ? members->learners : members->voters, cluster)}};
+        }
+    }
+}
+
+/// Empty if an index has different configurations, since its number would not say which is meant.
+static raft::Text noteOfConfigurations(const ExplainedEntries& explained) {
+    const auto shareIndex = [](const auto& a, const auto& b) { return a.first.first == b.first.first; };
+    raft::Text note;
+    if (explained.size() > kMostExplained || std::ranges::adjacent_find(explained, shareIndex) != explained.end())
+        return note;
+    for (const auto& [place, text] : explained)
+        raft::addSentences(note, text);
+    return note;
+}
+
+/// Returns where it ends.
+static double drawNote(scene::Sketch& sketch, const raft::Text& note, const scene::Rect& place) {
+    constexpr scene::Font kFont{13, scene::Weight::regular};
+    if (note.empty())
         return place.y;
-    const std::string text = pictureWords().say(
-        {QT_TRANSLATE_NOOP("text", "Narrow entries show only the value of a command: %1."), {raft::listOf(named)}});
+    const std::string text = pictureWords().say(note);
     const auto lines = scene::wrapped(pictureMeasure(), text, kFont, place.width, text.size());
     return sketch.lines({place.x, place.y}, lines, kFont, sketch.theme().ink, 1.3 * kFont.size, kFont.size) +
            kFont.size;
@@ -188,14 +230,17 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     scene::LegendMarks marks;
     std::vector<scene::HitShape> places;
     std::map<std::string, std::set<std::string>> shortCommands;
+    ExplainedEntries configurations;
     scene::Point corner;
     double bottom = 0;
     for (std::size_t i = 0; i < moments->size(); ++i) {
         const ExportedStep& each = (*moments)[i];
         corner = i % columns == 0 ? scene::Point{0, bottom} : corner + scene::Point{look.size.width + kPanelGap, 0};
         const scene::Sheet panel = source.picture(each.moment, look, true);
-        if (settings.hasLegend)
+        if (settings.hasLegend) {
             addMarksOf(panel, source.maker().frame(), marks);
+            addConfigurations(source.timeline().present(), configurations);
+        }
         addShortCommands(panel, source.timeline().present(), shortCommands);
         for (const scene::PlacedPicture& part : panel.parts)
             sketch.picture(part.picture, corner + scene::Point{part.place.x, part.place.y});
@@ -208,7 +253,8 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         places.push_back(
             {scene::Rect{corner.x, corner.y, look.size.width, y + kPanelGap - corner.y}, 0, scene::captionId(i)});
     }
-    bottom = drawShortCommands(sketch, shortCommands, {kPanelGap, bottom, layout.look.size.width - 2 * kPanelGap, 0});
+    for (const raft::Text& note : {noteOfShortCommands(shortCommands), noteOfConfigurations(configurations)})
+        bottom = drawNote(sketch, note, {kPanelGap, bottom, layout.look.size.width - 2 * kPanelGap, 0});
     const scene::Size size{layout.look.size.width, bottom};
     const scene::Picture all{size, look.theme.stage, {std::move(sketch).layer(scene::LayerKind::bodies, true)}, places};
     return withLegend({size, look.theme.stage, {{scene::Part::stage, {0, 0, size.width, size.height}, all}}}, marks,

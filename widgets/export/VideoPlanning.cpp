@@ -135,8 +135,10 @@ raft::Expected<scene::VideoScript> tickedScript(ExportSource& source, const Expo
     for (const ExportedStep& step : *steps) {
         if (step.moment != source.moment(step.moment.events) || step.text.empty())
             continue;
+        const auto told = std::ranges::find(proposed.steps, step.moment.events, &scene::ScriptStep::events);
+        const bool isPlayed = told == proposed.steps.end() || told->isPlayed;
         if (step.isShown())
-            plan.steps.push_back({step.moment.events, {step.text}, 0, step.sending, {}, {}, step.stepDown});
+            plan.steps.push_back({step.moment.events, {step.text}, 0, step.sending, {}, {}, step.stepDown, isPlayed});
         else if (step.isProposed && step.isOfStory)
             plan.unticked.push_back(step.moment.events);
     }

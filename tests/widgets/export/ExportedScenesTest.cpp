@@ -251,13 +251,7 @@ TEST_F(StepsOfExports, AFigureSpellsOutTheCommandsOfNarrowEntries) {
                              .value();
     settings_.paper = QSizeF(kPage, 0);
     open(run);
-    const PictureLayout layout = layoutOf(*source_, settings_, *formatOf("a.svg"), {source_->moment(1)}, false);
-    const scene::Sheet figure = panelsOf(*source_, settings_, layout, always).value();
-    Texts written;
-    for (const scene::Primitive& each : figure.parts.front().picture.layers.front().primitives) {
-        if (const auto* text = std::get_if<scene::Text>(&each.shape))
-            written.push_back(text->text);
-    }
+    const Texts written = wordsOfFigure();
 
     EXPECT_GT(std::ranges::count(written, "=1"), 0);
     EXPECT_TRUE(has(written, "only the value of a command: partitions=1, partitions=2"));
@@ -537,6 +531,49 @@ TEST_F(StepsOfExports, AVideoAboutCheckQuorumKeepsTheSteppingDown) {
         {"at": 1850, "do": "healAll"}], "ends": {"main": 230}})")
              .value());
     EXPECT_TRUE(has(textsOfGif(), "has not heard from a majority")) << raft::listOf(textsOfGif(), "\n");
+}
+
+static raft::Scenario replacedLeader() {
+    return raft::readScenario(R"({"format": "raftarium", "version": "1.5",
+        "cluster": {"servers": 3, "seed": 0, "options": {"jointConsensus": true}}, "actions": [
+        {"at": 296, "do": "submit", "server": "leader", "command": "set x 1"},
+        {"at": 1433, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "learners": [], "method": "joint"},
+        {"at": 1887, "do": "removeServer", "server": 3}, {"at": 2324, "do": "stop", "server": 3},
+        {"at": 2482, "do": "submit", "server": "leader", "command": "set x 2"}], "ends": {"main": 329}})")
+        .value();
+}
+
+TEST_F(StepsOfExports, AFigureSaysWhoVotesInEachConfiguration) {
+    settings_.paper = QSizeF(kPage, 0);
+    settings_.hasLegend = true;
+    open(replacedLeader());
+    const std::string written = raft::listOf(wordsOfFigure(), " ");
+    for (const char* part :
+         {"Entry 2: S4 without a vote.", "Entry 6: the voters are S1, S2 and S4.", "S3 is shut down."})
+        EXPECT_NE(written.find(part), std::string::npos) << written;
+}
+
+TEST_F(StepsOfExports, UntickingAStepDoesNotMakeAVideoLonger) {
+    open(replacedLeader());
+    const std::size_t before = gif().frames.size();
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), stepWith("S1, S2, S3 and S4 are the voters").moment, false);
+    open(raft::withStory(replacedLeader(), choice));
+    EXPECT_LE(gif().frames.size(), before + 1);
+}
+
+TEST_F(StepsOfExports, ALeaderIsDeposedUnderATextThatNamesTheCandidate) {
+    open(raft::readScenario(
+             R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "actions": [
+        {"at": 356, "do": "partition", "groups": [[2]]}, {"at": 488, "do": "submit", "server": "leader", "command": "set x 1"},
+        {"at": 928, "do": "healAll"}, {"at": 1264, "do": "submit", "server": "leader", "command": "set x 2"}], "ends": {"main": 133}})")
+             .value());
+    const auto isJustDeposed = [](const raft::Cluster& then) {
+        return then.server(3).persistent.currentTerm == 4 && then.server(2).persistent.currentTerm == 4 &&
+               then.server(2).votesDenied.empty();
+    };
+    EXPECT_EQ(textsWhile(isJustDeposed), std::set<std::string>{"S3 hears of term 4 from S2, and steps down."});
+    EXPECT_TRUE(has(texts(), "After 2 failed elections, S1 wins term 6."));
 }
 
 TEST_F(StepsOfExports, AFigureHasEachSideOfAPartitionInOnePiece) {

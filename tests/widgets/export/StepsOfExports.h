@@ -3,6 +3,7 @@
 
 #include "raftcore/files/ScenarioFile.h"
 #include "widgets/export/ExportSteps.h"
+#include "widgets/export/FigureSheet.h"
 #include "widgets/export/PageFile.h"
 #include "widgets/export/VideoPlanning.h"
 
@@ -60,6 +61,16 @@ protected:
              const auto& [events, text] : page.steps)
             all.push_back(text);
         return all;
+    }
+    Texts wordsOfFigure() {
+        const PictureLayout layout = layoutOf(*source_, settings_, *formatOf("a.svg"), {source_->moment(1)}, false);
+        const scene::Sheet figure = panelsOf(*source_, settings_, layout, always).value();
+        Texts written;
+        for (const scene::Primitive& each : figure.parts.front().picture.layers.front().primitives) {
+            if (const auto* text = std::get_if<scene::Text>(&each.shape))
+                written.push_back(text->text);
+        }
+        return written;
     }
     ExportedStep stepWith(const char* words) {
         const ExportedSteps all = steps();

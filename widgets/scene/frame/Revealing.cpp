@@ -48,7 +48,7 @@ static void hideNetwork(StageFacts& facts) {
 void showOnly(const raft::Reveals& revealed, const raft::Cluster& cluster, StageFacts& facts) {
     const auto isHidden = [&revealed](raft::Reveal each) { return revealed.count(each) == 0; };
     for (ServerFact& server : facts.servers) {
-        server.value = latestValueOf(*cluster.findHost(server.id));
+        server.value = latestValueOf(*cluster.findHost(server.id), cluster.committed());
         server.keys.clear();
         server.witnesses.clear();
         // Who voted for whom matters only during the first election.

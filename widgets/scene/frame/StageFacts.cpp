@@ -138,7 +138,7 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     if ((frame.options.showKeys || frame.options.lesson.showsValues) && !host.stopped)
         fact.keys = keysOf(shownStore(host, frame));
     else if (frame.options.showsData && !frame.options.hasRows() && !frame.options.hasRoles())
-        fact.data = latestValueOf(host);
+        fact.data = latestValueOf(host, frame.cluster.committed());
     fact.differs = frame.differing.contains(host.id());
     for (std::size_t i = 0; i < frame.witnesses.size(); ++i) {
         if (frame.witnesses[i].server == host.id())
@@ -511,7 +511,7 @@ StageFacts factsOf(const Frame& frame) {
     return facts;
 }
 
-std::string latestValueOf(const raft::Host& host) {
+std::string latestValueOf(const raft::Host& host, const raft::Log& committed) {
     constexpr raft::Index kMostLookedAt = 20;
     constexpr std::size_t kLetters = 12;
     if (host.stopped || host.store.keys().empty())
@@ -521,9 +521,10 @@ std::string latestValueOf(const raft::Host& host) {
                raft::shortened(raft::printable(value), kLetters);
     };
     const raft::ServerState& state = host.server.state();
-    const raft::Log& log = state.persistent.log;
-    for (raft::Index index = state.lastApplied; log.has(index) && state.lastApplied - index < kMostLookedAt; --index) {
-        const raft::Command* command = log.at(index).command();
+    for (raft::Index index = state.lastApplied; index > 0 && state.lastApplied - index < kMostLookedAt; --index) {
+        // After its snapshot, a server must show the same key as the others, or they would seem to differ.
+        const raft::Log& log = state.persistent.log.has(index) ? state.persistent.log : committed;
+        const raft::Command* command = log.has(index) ? log.at(index).command() : nullptr;
         if (!command || (command->kind != raft::CommandKind::set && command->kind != raft::CommandKind::compareAndSet))
             continue;
         // It can have failed, or the key can have been deleted since.

@@ -163,7 +163,7 @@ struct ServerFact {
 };
 
 /// "x = 1": the key that a server has changed last, with its value. Empty if it has none, or is stopped.
-std::string latestValueOf(const raft::Host& host);
+std::string latestValueOf(const raft::Host& host, const raft::Log& committed);
 
 /// The stage shows at most this many entries from the end of a log.
 inline constexpr std::size_t kMostTailEntries = 8;

@@ -35,8 +35,9 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         if (!event.message || std::none_of(event.reasons.begin(), event.reasons.end(), isMismatch))
             continue;
         const raft::Message& refused = *event.message->message;
-        texts[i] = words.say({QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
-                              {cursor.cluster().nameOf(refused.to), cursor.cluster().nameOf(refused.from)}});
+        texts[i] = {words.say({QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
+                               {cursor.cluster().nameOf(refused.to), cursor.cluster().nameOf(refused.from)}}),
+                    true};
         return;
     }
 }
@@ -68,17 +69,15 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     // The text before may have told of the candidacy.
     const bool isTold = from > 0 && (history.record(from - 1).marks & raft::mark::kElection) != 0;
     if (const auto command = firstMarked(history, from, last, raft::mark::kClient); command && !step.sending.empty())
-        texts[*command] = step.sending;
+        texts[*command] = {step.sending};
     else if (const auto candidacy = firstMarked(history, from, last, raft::mark::kElection);
              candidacy && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
-        texts[*candidacy] = textOfCandidacy(history, *candidacy, last, words);
+        texts[*candidacy] = {textOfCandidacy(history, *candidacy, last, words)};
     else
         addRepair(timeline, from, last, words, texts);
-    // During an election, the text about that one stays.
     if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});
-        stepDown && *stepDown >= from && !step.stepDown.empty() &&
-        (!endsElection || texts.upper_bound(*stepDown) == texts.begin()))
-        texts[*stepDown] = step.stepDown;
+        stepDown && *stepDown >= from && !step.stepDown.empty())
+        texts[*stepDown] = {step.stepDown};
     return texts;
 }
 

@@ -9,8 +9,13 @@
 
 namespace scene {
 
-/// Texts, by the event with which each begins.
-using LeadIns = std::map<raft::EventIndex, std::string>;
+struct LeadIn {
+    std::string text;
+    /// Whether it goes before any step does, if time is short.
+    bool isAside = false;
+};
+/// By the event with which each begins.
+using LeadIns = std::map<raft::EventIndex, LeadIn>;
 
 /// For the way from `from` to a step, on the current branch.
 LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Timeline& timeline, const Words& words);

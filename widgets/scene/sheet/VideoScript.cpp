@@ -59,9 +59,9 @@ constexpr std::ptrdiff_t kMostElections = 8;
 struct Beat : ScriptStep {
     /// Whether it only says what is under way until the next text. It is no step, and goes if that one goes.
     bool isLeadIn = false;
-    /// Whether it has only its shortest text, and whether the video still plays what leads to it.
+    bool isAside = false;
+    /// Whether it has only its shortest text.
     bool isShortened = false;
-    bool isPlayed = true;
     /// The seconds for which the picture stands still.
     double still = 0;
     /// The seconds for what happens until the next text.
@@ -115,7 +115,7 @@ public:
             moveWhileReading();
         for (const Beat& beat : beats_) {
             if (!beat.isLeadIn)
-                script_.steps.push_back({beat.events, beat.text});
+                script_.steps.push_back({.events = beat.events, .text = beat.text, .isPlayed = beat.isPlayed});
         }
         script_.from = begin_;
         script_.to = end_;
@@ -160,18 +160,23 @@ private:
             return false;
         for (const raft::EventIndex events : plan_.unticked)
             passOver(events);
+        for (std::size_t i = 1; i < beats_.size(); ++i) {
+            if (!beats_[i].isPlayed)
+                dropNews(beats_[i - 1].events, beats_[i].events);
+        }
         return true;
     }
 
+    void dropNews(raft::EventIndex from, raft::EventIndex to) {
+        std::erase_if(news_, [=](const News& each) { return each.event >= from && each.event < to; });
+    }
     /// Hurries on from the text before this moment, and cuts to the next one before the moment comes.
     void passOver(raft::EventIndex events) {
         const auto next =
             std::find_if(beats_.begin(), beats_.end(), [events](const Beat& each) { return each.events > events; });
         if (next == beats_.begin() || next == beats_.end())
             return;
-        std::erase_if(news_, [next](const News& each) {
-            return each.event >= std::prev(next)->events && each.event < next->events;
-        });
+        dropNews(std::prev(next)->events, next->events);
         std::prev(next)->until = std::min(std::prev(next)->until, events - 1);
     }
 
@@ -179,12 +184,14 @@ private:
     void addLeadIns() {
         // A video that opens on a commit has to show the commands on their way.
         for (std::size_t i = beats_.size(), first = beats_.front().sending.empty() ? 1 : 0; i-- > first;) {
+            if (!beats_[i].isPlayed)
+                continue;
             raft::EventIndex from = i == 0 ? plan_.from : beats_[i - 1].events;
             for (const raft::EventIndex events : plan_.unticked)
                 from = events < beats_[i].events ? std::max(from, events) : from;
             auto place = beats_.begin() + static_cast<std::ptrdiff_t>(i);
-            for (const auto& [event, text] : leadInsOf(beats_[i], from, timeline_, words_))
-                place = beats_.insert(place, {{event + 1, {text}}, true}) + 1;
+            for (const auto& [event, leadIn] : leadInsOf(beats_[i], from, timeline_, words_))
+                place = beats_.insert(place, {{event + 1, {leadIn.text}}, true, leadIn.isAside}) + 1;
         }
     }
 
@@ -502,6 +509,10 @@ private:
             for (Beat& beat : beats_)
                 beat.text.main = beat.brief.empty() ? beat.text.main : beat.brief;
         }
+        for (std::size_t i = beats_.size(); i-- > 1;) {
+            if (beats_[i].isAside && neededLength() > longest)
+                cutOut(i);
+        }
         // Texts that are not the author's are dropped first.
         for (auto least = lightest(); least != beats_.end() && beats_.size() > 1 && neededLength() > longest;
              least = lightest())
@@ -522,6 +533,11 @@ private:
                 reach(plan_.shortest, 1, 1 + missing, [this](double times) { setStills(usualOverlap(), times); });
         }
     }
+    /// Removes a lead-in, and what plays under it.
+    void cutOut(std::size_t leadIn) {
+        beats_[leadIn - 1].until = std::min(beats_[leadIn - 1].until, beats_[leadIn].events - 1);
+        beats_.erase(beats_.begin() + static_cast<std::ptrdiff_t>(leadIn));
+    }
     /// Takes time from a step. An action or a new leader first loses words, then the way to it, and goes only when all
     /// others have had their turn.
     void leaveOut(std::vector<Beat>::iterator step) {
@@ -539,9 +555,7 @@ private:
         }
         // What a step was about must not play under the text before it.
         if (first != beats_.begin() && !fillsGaps())
-            std::erase_if(news_, [&](const News& each) {
-                return each.event >= std::prev(first)->events && each.event < step->events;
-            });
+            dropNews(std::prev(first)->events, step->events);
         beats_.erase(first, stays ? step : step + 1);
     }
     /// The seconds that the present texts need. A step is worth some haste; what only fills a gap is not.
@@ -578,12 +592,15 @@ private:
         while (static_cast<double>(script_.frames.size()) < std::round(due_ * plan_.rate))
             addFrame(static_cast<double>(script_.frames.size()) >= settled);
     }
-    /// A stepping down that was told two texts ago would seem to happen again.
+    /// A stepping down that has had its own text would seem to happen again. Only the last text stays whole.
     [[nodiscard]] SheetText shownText(std::size_t beat) const {
         SheetText text = beats_[beat].text;
         const std::string& told = beats_[beat].stepDown;
-        if (beat > 1 && beats_[beat - 2].isLeadIn && beats_[beat - 2].text.main == told &&
-            text.main.starts_with(told) && text.main.size() > told.size())
+        const auto tells = [&](std::size_t back) {
+            return beat >= back && beats_[beat - back].isLeadIn && beats_[beat - back].text.main == told;
+        };
+        if ((tells(2) || (tells(1) && beat + 1 < beats_.size())) && text.main.starts_with(told) &&
+            text.main.size() > told.size())
             text.main.erase(0, text.main.find_first_not_of(' ', told.size()));
         return text;
     }

@@ -30,6 +30,8 @@ struct ScriptStep {
     std::string shortest{};
     /// If the text begins with a leader's stepping down: that sentence, which is shown from its own moment on.
     std::string stepDown{};
+    /// False if there is no time to play what leads to it.
+    bool isPlayed = true;
 };
 
 /// What a video says besides the steps of its plan.

@@ -14,7 +14,10 @@ unsigned triesDoneIn(const raft::Timeline& timeline) {
     unsigned done = bit(Try::rewind, timeline.moment().events < timeline.history().known());
     for (std::size_t i = actions.size() - std::min(actions.size(), kLatest); i < actions.size(); ++i) {
         const raft::Action& action = actions[i].action;
-        done |= bit(Try::command, action.is<raft::action::Submit>()) | bit(Try::stop, action.is<raft::action::Stop>()) |
+        const auto* stop = action.as<raft::action::Stop>();
+        const auto won = stop ? timeline.history().previous(actions[i].event, {raft::mark::kLeader}) : std::nullopt;
+        const bool stopsLeader = stop && (!won || timeline.history().record(*won).server == stop->server);
+        done |= bit(Try::command, action.is<raft::action::Submit>()) | bit(Try::stop, stopsLeader) |
                 bit(Try::partition, action.is<raft::action::Partition>());
     }
     return done;

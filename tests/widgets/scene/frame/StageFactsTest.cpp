@@ -61,6 +61,23 @@ TEST_F(StageFactsTest, APreCandidateHasAnAnswerForEveryVoterAndItsOwnGlyphs) {
     EXPECT_EQ(factsOf(frame).messages.back().shape, MessageShape::granted);
 }
 
+TEST_F(StageFactsTest, ASnapshotDoesNotChangeTheValueThatAServerShows) {
+    // §7
+    raft::ClusterConfiguration compacting = configuration(2);
+    compacting.options.snapshots = {true, 0, 100};
+    compacting.servers[1].stopped = true;
+    compacting.servers[1].voting = false;
+    begin(compacting);
+    act(raft::action::Timeout{1});
+    submit("set x 1");
+    submit("set y 2");
+    settle();
+    act(raft::action::TakeSnapshot{1});
+    frame.options.showsData = true;
+
+    EXPECT_EQ(factsOf(frame).find(1)->data, "y = 2");
+}
+
 TEST_F(StageFactsTest, ACompactedLogShowsWhatIsLeftAndItsSnapshotTravelsAsAStack) {
     // §7
     raft::ClusterConfiguration compacting = configuration(2);
