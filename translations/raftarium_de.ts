@@ -10882,6 +10882,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The recording ends here; “Go on live” starts your servers again.</source>
         <translation>Hier endet die Aufzeichnung; „Live fortsetzen“ startet deine Server wieder.</translation>
     </message>
+    <message>
+        <source>All servers are stopped. Restart one to go on.</source>
+        <translation>Alle Server sind gestoppt. Starte einen neu, um fortzufahren.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::PracticePage</name>
@@ -31213,7 +31217,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Dieses Lesen ging über das Log.</translation>
     </message>
     <message>
-        <source>%1 can never commit that: another entry %2 is committed already.</source>
+        <source>%1 can never commit that: another entry %2 is already committed.</source>
         <translation>%1 kann das nie committen: Ein anderer Eintrag %2 ist schon committet.</translation>
     </message>
     <message>

@@ -10861,6 +10861,10 @@ Click to go to the event that wrote it.</source>
         <source>No interesting event ahead: only heartbeats, or nothing at all.</source>
         <translation>之后没有重要事件：只有心跳，或者什么都没有。</translation>
     </message>
+    <message>
+        <source>All servers are stopped. Restart one to go on.</source>
+        <translation>所有服务器都已停止。重启一台即可继续。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::PracticePage</name>
@@ -31181,7 +31185,7 @@ Click to go to the event that wrote it.</source>
         <translation>这次读取经过了日志。</translation>
     </message>
     <message>
-        <source>%1 can never commit that: another entry %2 is committed already.</source>
+        <source>%1 can never commit that: another entry %2 is already committed.</source>
         <translation>%1 永远无法提交它：另一个条目 %2 已经提交。</translation>
     </message>
     <message>

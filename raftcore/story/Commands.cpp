@@ -143,7 +143,7 @@ void Commands::tellArrivalOverCommitted(const Telling& telling, Index kept) {
     // In a sound run, this is a leader that has been replaced without knowing it.
     addSentences(text,
                  {telling.isSound
-                      ? QT_TRANSLATE_NOOP("text", "%1 can never commit that: another entry %2 is committed already.")
+                      ? QT_TRANSLATE_NOOP("text", "%1 can never commit that: another entry %2 is already committed.")
                       : QT_TRANSLATE_NOOP("text", "%1 stores it as entry %2, although another entry %2 is committed."),
                   {telling.name(), number(last)}});
     telling.tell(telling.isSound ? StoryKind::lost : StoryKind::command, std::move(text), {telling.host->id()},

@@ -112,7 +112,9 @@ Steps withoutAttempts(const Steps& steps) {
             result.push_back(step);
         else if (i > 0)
             addTimeout(result.back(), step);
-        isWonLater = step.kind == Kind::leader || (isWonLater && step.kind != Kind::action);
+        // The picture of an action or a command would show a candidate of whom nobody has heard.
+        isWonLater =
+            step.kind == Kind::leader || (isWonLater && step.kind != Kind::action && step.kind != Kind::command);
     }
     std::reverse(result.begin(), result.end());
     return result;

@@ -153,13 +153,15 @@ void Narrator::observeAction(const Telling& telling) {
         telling.cluster.timing().electionTimers == TimerMode::automatic && step->text.next.empty())
         addSentences(step->text, kTimerBeginsAgain);
     const auto* stop = telling.event.action->as<action::Stop>();
+    const bool stopsLast = stop && std::none_of(telling.cluster.hosts().begin(), telling.cluster.hosts().end(),
+                                                std::mem_fn(&Host::isActive));
     if (stop && isHarmless &&
         !telling.cluster.server(telling.cluster.leader()).configuration.members().contains(stop->server)) {
         if (step->text.source == kCrashes)
             step->text.source = kIsShutDown;
         addSentences(step->text, {QT_TRANSLATE_NOOP("text", "%1 is not a member, so the cluster does not miss it."),
                                   {telling.cluster.nameOf(stop->server)}});
-    } else if (changesLinks && (now != prospect_ || isHarmless) && now != Prospect::unknown) {
+    } else if (changesLinks && (now != prospect_ || isHarmless || stopsLast) && now != Prospect::unknown) {
         addSentences(step->text, prospectText(telling.cluster, now, prospect_));
         step->isMinor = false;
     }

@@ -100,6 +100,15 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
     return all;
 }
 
+std::optional<std::size_t> commandDuring(const std::vector<StoryStep>& steps, std::size_t election) {
+    std::size_t next = election + 1;
+    while (next < steps.size() && steps[next].kind == Kind::detail)
+        ++next;
+    const bool isSo =
+        steps[election].kind == Kind::election && next < steps.size() && steps[next].kind == Kind::command;
+    return isSo ? std::optional(next) : std::nullopt;
+}
+
 static bool namesCommand(const Text& text, const IndexedEntry& command) {
     const auto hasIt = [name = commandNames({command})](const std::string& each) {
         return each.find(name) != std::string::npos;
@@ -133,6 +142,8 @@ static std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
         // Once the first leader is gone, a commit needs the election of the one who makes it.
         if (step.kind == Kind::committed && hasChangedLeader)
             causes[i].insert(elected);
+        if (const auto command = commandDuring(steps, i))
+            causes[*command].insert(i);
         // Majorities are counted among those voters from then on.
         if (lastChange && step.kind != Kind::standing)
             causes[i].insert(*lastChange);

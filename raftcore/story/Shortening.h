@@ -4,6 +4,7 @@
 #include "raftcore/simulation/Cluster.h"
 #include "raftcore/story/StoryStep.h"
 
+#include <optional>
 #include <set>
 
 // Chooses the steps that a story can do without.
@@ -12,6 +13,10 @@ namespace raft {
 
 /// The higher, the longer a step of this kind is kept.
 int importanceOf(StoryKind kind);
+
+/// If this step begins an election, and a command arrives before its outcome: that command's position. Its picture
+/// shows a candidate, so it needs this step.
+std::optional<std::size_t> commandDuring(const std::vector<StoryStep>& steps, std::size_t election);
 
 /// The positions of the steps in the order in which they are left out where there is no room: the least important
 /// first, but never the cause of a step that is still there. The steps of the events in `kept` go late, and the final

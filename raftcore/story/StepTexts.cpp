@@ -96,6 +96,9 @@ Text shortestTextOf(const StoryStep& step) {
             std::find_if(later.begin(), later.end(), [](const Text& each) { return each.source == kWins; });
         return victory == later.end() ? text : *victory;
     }
+    // A crown must not vanish without a word.
+    if (step.kind == Kind::stepsDown || !stepDownOf(step).empty())
+        return text;
     const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
     if (step.kind != Kind::action && text.source != kChangeCommitted && !isSending)
         return {};

@@ -2,6 +2,7 @@
 #include "widgets/export/ExportSteps.h"
 
 #include "raftcore/story/Folding.h"
+#include "raftcore/story/Names.h"
 #include "raftcore/story/Shortening.h"
 #include "raftcore/story/StepTexts.h"
 #include "raftcore/story/StoryBook.h"
@@ -149,14 +150,16 @@ void addMissingSteps(ExportSource& source, raft::BranchId branch, const Story& s
     };
     Missing missing;
     bool hasBegun = false;
+    bool hasPicture = false;
     for (const raft::StoryStep& step : story) {
         ExportedStep& listed = listingOf(step);
         // The proposal for a video is made without the author's ticks.
         const std::optional<bool> tick = use == StepsFor::video ? std::nullopt : source.tickAt(listed.moment);
         if (!tick.value_or(listed.isProposed)) {
-            const bool isKept = step.kind == Kind::command || !raft::shortestTextOf(step).empty() ||
+            const bool isKept = raft::commandDuring(story, static_cast<std::size_t>(&step - story.data())) ||
+                                !raft::shortestTextOf(step).empty() ||
                                 (step.kind == Kind::committed && missing.size() < kMostMissing);
-            if (!tick && (step.kind == Kind::action || (isKept && hasBegun)))
+            if (!tick && (step.kind == Kind::action || step.kind == Kind::command || (isKept && hasBegun)))
                 missing.push_back(&step);
             hasBegun = hasBegun || !missing.empty();
             continue;
@@ -168,6 +171,12 @@ void addMissingSteps(ExportSource& source, raft::BranchId branch, const Story& s
             std::ranges::copy_if(missing, std::back_inserter(later), isArrival);
             std::erase_if(missing, isArrival);
         }
+        // A figure that opens on a leader's crash shows no crown.
+        if (const raft::StoryStep& first = story.front();
+            !std::exchange(hasPicture, true) && use == StepsFor::figure && first.kind == Kind::leader &&
+            &first != &step && step.text.source == raft::story::kCrashes &&
+            step.servers.front() == first.servers.front() && !source.tickAt(listingOf(first).moment))
+            missing.insert(missing.begin(), &first);
         missing = worthNaming(missing, step);
         for (const raft::StoryStep* each : use == StepsFor::video ? missing : Missing())
             proposeInPassing(*each, step, listingOf(*each));
@@ -228,9 +237,6 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
             // The election that a run begins with only sets the scene.
             if (&step != &story.front() || step.kind == raft::StoryKind::action)
                 listed->shortest = pictureWords().say(raft::shortestTextOf(step));
-            // A crown must not vanish without a word.
-            if (listed->shortest.empty())
-                listed->shortest = step.kind == raft::StoryKind::stepsDown ? listed->brief : listed->stepDown;
             // The outcome stays longest, and whole.
             if (listed->isProposed && step.event == proposed.back().event)
                 listed->shortest = listed->brief;

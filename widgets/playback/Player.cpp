@@ -58,6 +58,8 @@ static QString nothingIsDue(const Session& session) {
         return Player::tr("One of your servers has not answered yet.");
     if (!session.live() && session.cluster().isLive())
         return Player::tr("The recording ends here; “Go on live” starts your servers again.");
+    if (std::ranges::all_of(session.cluster().hosts(), &raft::Host::stopped))
+        return Player::tr("All servers are stopped. Restart one to go on.");
     return Player::tr("Nothing is scheduled: trigger an election timeout, or submit a command.");
 }
 

@@ -576,6 +576,39 @@ TEST_F(StepsOfExports, ALeaderIsDeposedUnderATextThatNamesTheCandidate) {
     EXPECT_TRUE(has(texts(), "After 2 failed elections, S1 wins term 6."));
 }
 
+TEST_F(StepsOfExports, AnElectionThatIsUnderWayAtACommandIsToldFirst) {
+    open(raft::readScenario(
+             R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 5, "seed": 0}, "actions": [
+        {"at": 255.89, "do": "submit", "server": "leader", "command": "set x 1"}, {"at": 403.236, "do": "cut", "from": 3, "to": 4},
+        {"at": 650.273, "do": "submit", "server": "leader", "command": "set x 2"}, {"at": 959.745, "do": "healAll"}],
+        "ends": {"main": 209}})")
+             .value());
+    for (const Texts& told : {texts(), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "S4 hears from no leader")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S4 hears of term 3, and steps down")) << raft::listOf(told, "\n");
+    }
+}
+
+TEST_F(StepsOfExports, AFigureThatOpensOnACrashSaysWhoHasLed) {
+    open(raft::readScenario(
+             R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "actions": [
+        {"at": 334.485, "do": "submit", "server": "leader", "command": "set x 1"}, {"at": 348.568, "do": "stop", "server": 3},
+        {"at": 642, "do": "submit", "server": "leader", "command": "set x 2"}, {"at": 859, "do": "restart", "server": 3}],
+        "ends": {"main": 87}})")
+             .value());
+    EXPECT_TRUE(texts(StepsFor::figure).front().starts_with("S3 wins term 1. A client sends x=1 to S3. S3 crashes."));
+}
+
+TEST_F(StepsOfExports, ACrashOfAllServersIsInTheTitleInAnyOrder) {
+    open(raft::readScenario(
+             R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "actions": [
+        {"at": 342, "do": "submit", "server": "leader", "command": "set a 1"}, {"at": 494, "do": "stop", "server": 1},
+        {"do": "stop", "server": 3}, {"do": "stop", "server": 2}, {"at": 584, "do": "restart", "server": 1},
+        {"do": "restart", "server": 2}], "ends": {"main": 80}})")
+             .value());
+    EXPECT_EQ(source_->title(), "What is committed survives a crash of all servers");
+}
+
 TEST_F(StepsOfExports, AFigureHasEachSideOfAPartitionInOnePiece) {
     settings_.paper = QSizeF(kPage, 0);
     open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 5}, "actions": [

@@ -185,6 +185,21 @@ static void addEarlierDeletions(const raft::Event& last, const raft::BranchHisto
     }
 }
 
+/// Timers that somebody lets run out together are told in one step.
+static void addEarlierTimeouts(const raft::Cluster& cluster, const raft::BranchHistory& history, EventBook& book,
+                               std::vector<FigureArrow>& arrows) {
+    const raft::EventIndex last = cluster.eventCount() - 1;
+    const auto isTimeout = [&](raft::EventIndex event) {
+        const raft::PlacedAction* placed = history.actionAt(event);
+        return placed && placed->action.is<raft::action::Timeout>() &&
+               history.record(event).time == history.record(last).time;
+    };
+    for (raft::EventIndex event = last; event > 0 && isTimeout(event) && isTimeout(event - 1); --event) {
+        for (const raft::InFlight& flight : book.at(event - 1).event.sent)
+            arrows.push_back(arrowUnderWay(flight, cluster));
+    }
+}
+
 /// An election that fails is explained by who has voted for whom. A single candidate also has all its denials.
 static void addEarlierVotes(const raft::Message& last, const raft::Cluster& cluster, const raft::BranchHistory& history,
                             EventBook& book, std::vector<FigureArrow>& arrows) {
@@ -217,15 +232,7 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
             flight.message->kind() == raft::MessageKind::installSnapshot)
             arrows.push_back(arrowUnderWay(flight, cluster));
     }
-    // Timers that somebody lets run out together are told in one step.
-    const auto isTimeout = [&](raft::EventIndex event) {
-        const raft::PlacedAction* placed = history.actionAt(event);
-        return placed && placed->action.is<raft::action::Timeout>() && history.record(event).time == last.record.time;
-    };
-    for (raft::EventIndex event = events - 1; event > 0 && isTimeout(event) && isTimeout(event - 1); --event) {
-        for (const raft::InFlight& flight : book_.at(event - 1).event.sent)
-            arrows.push_back(arrowUnderWay(flight, cluster));
-    }
+    addEarlierTimeouts(cluster, history, book_, arrows);
     // What a crash or a cut does depends on the entries and votes that are under way.
     const bool isFault = (last.record.marks & (raft::mark::kStop | raft::mark::kCut)) != 0;
     for (const raft::InFlight& flight : cluster.inFlight()) {

@@ -322,7 +322,7 @@ TEST_F(StandingStill, ARunThatComesToRestSaysSo) {
     ASSERT_TRUE(session().act(raft::action::Stop{2}));
 
     EXPECT_TRUE(tests::eventually([this] { return !window().player().isPlaying(); }));
-    EXPECT_TRUE(status().startsWith("Nothing is scheduled")) << status().toStdString();
+    EXPECT_TRUE(status().startsWith("All servers are stopped")) << status().toStdString();
 }
 
 } // namespace raftarium
