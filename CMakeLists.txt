@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Raftarium: the five layers of docs/architecture.md from the bottom up, then the tests.
 cmake_minimum_required(VERSION 3.25)
-project(Raftarium VERSION 1.1.0 LANGUAGES CXX
+project(Raftarium VERSION 1.2.0 LANGUAGES CXX
   DESCRIPTION "Watch, steer and rewind a whole Raft cluster")
 
 option(RAFTARIUM_GUI "Build the window (needs Qt 6.4); without it only raftcore and the scene" ON)

@@ -32,6 +32,7 @@
     <mediatype>application/vnd.raftarium+json</mediatype>
   </provides>
   <releases>
+    <release version="1.2.0" date="2027-01-04"/>
     <release version="1.1.0" date="2027-01-01"/>
     <release version="1.0.0" date="2026-12-31"/>
   </releases>
