@@ -30633,10 +30633,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>committet und angewendet</translation>
     </message>
     <message>
-        <source>has replaced an entry of term %1</source>
-        <translation>hat einen Eintrag aus Term %1 ersetzt</translation>
-    </message>
-    <message>
         <source>snapshot up to index %1</source>
         <translation>Snapshot bis Index %1</translation>
     </message>
@@ -31259,6 +31255,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Entry %1: the voters are %2.</source>
         <translation>Eintrag %1: Wähler sind %2.</translation>
+    </message>
+    <message>
+        <source>%1 loses %2, which it had reported as stored.</source>
+        <translation>%1 verliert %2, was er als gespeichert gemeldet hatte.</translation>
+    </message>
+    <message>
+        <source>When a disk forgets what it has written</source>
+        <translation>Wenn eine Platte vergisst, was sie geschrieben hat</translation>
+    </message>
+    <message>
+        <source>an entry of term %1 stood here before</source>
+        <translation>hier stand vorher ein Eintrag aus Term %1</translation>
     </message>
 </context>
 </TS>

@@ -30601,10 +30601,6 @@ Click to go to the event that wrote it.</source>
         <translation>已提交并已应用</translation>
     </message>
     <message>
-        <source>has replaced an entry of term %1</source>
-        <translation>取代了任期 %1 的条目</translation>
-    </message>
-    <message>
         <source>snapshot up to index %1</source>
         <translation>到索引 %1 为止的快照</translation>
     </message>
@@ -31227,6 +31223,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Entry %1: the voters are %2.</source>
         <translation>条目 %1：投票成员是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 loses %2, which it had reported as stored.</source>
+        <translation>%1 丢失了 %2，而它曾报告已经保存。</translation>
+    </message>
+    <message>
+        <source>When a disk forgets what it has written</source>
+        <translation>当磁盘忘记已写入的内容时</translation>
+    </message>
+    <message>
+        <source>an entry of term %1 stood here before</source>
+        <translation>这里原来是任期 %1 的条目</translation>
     </message>
 </context>
 </TS>

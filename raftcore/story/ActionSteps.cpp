@@ -119,10 +119,7 @@ private:
 
     [[nodiscard]] bool tellOfServer() const {
         if (const auto* stop = action_.as<action::Stop>())
-            return sayOf(stop->server,
-                         isTampering(action_)
-                             ? QT_TRANSLATE_NOOP("text", "%1 crashes, and its disk forgets what it had last written.")
-                             : kCrashes);
+            return sayOf(stop->server, isTampering(action_) ? kDiskForgets : kCrashes);
         if (const auto* restart = action_.as<action::Restart>())
             return tellReturn(restart->server, kRestarts);
         if (const auto* pause = action_.as<action::Pause>())

@@ -22,6 +22,8 @@ static bool hasWholeLog(const Host& host) { return !host.knowledge || host.knowl
 
 static bool holdsEntry(const Log& log, Index index, Term term) { return log.has(index) && log.termAt(index) == term; }
 
+static bool isCrash(const Telling& telling) { return telling.event.action && telling.event.action->is<action::Stop>(); }
+
 Commands::Commands(const Cluster& start) : committed_(start.committed().lastIndex()), countedAt_(start.now()) {
     for (const Host& host : start.hosts()) {
         const Log& log = host.server.state().persistent.log;
@@ -53,7 +55,7 @@ void Commands::observe(const Telling& telling) {
             tellOldTerm(telling);
         if ((telling.event.record.marks & mark::kLeader) != 0)
             tellLack(telling);
-        if (telling.event.action && telling.event.action->is<action::Stop>())
+        if (isCrash(telling))
             tellOpenAtCrash(telling);
     }
     if (telling.cluster.committed().lastIndex() > committed_)
@@ -80,7 +82,7 @@ void Commands::followLog(const Telling& telling) {
     if (before.last < log.baseIndex() || before.last > log.lastIndex() || log.hashUpTo(before.last) != before.hash) {
         kept = telling.cluster.justDeleted().first > 0 ? telling.cluster.justDeleted().first - 1 : 0;
         noteDeletions(telling, kept + 1);
-        if (!telling.isSound && telling.cluster.justDeleted().first > 0)
+        if (!telling.isSound && (telling.cluster.justDeleted().first > 0 || isCrash(telling)))
             tellCommittedDeleted(telling, kept + 1, before.last);
     }
     tellArrivalOverCommitted(telling, kept);
@@ -116,13 +118,17 @@ void Commands::tellCommittedDeleted(const Telling& telling, Index from, Index la
     const Log& log = telling.state().persistent.log;
     std::vector<IndexedEntry> deleted;
     for (auto each = done_.lower_bound({from, 0}); each != done_.end() && each->first.first <= last; ++each) {
-        if (each->second.holders.contains(telling.host->id()) &&
+        if (each->second.holders.contains(telling.host->id()) && each->first.first > log.baseIndex() &&
             !holdsEntry(log, each->first.first, each->first.second)) {
             each->second.holders.erase(telling.host->id());
             deleted.push_back({each->first.first, each->second.entry});
         }
     }
-    if (!deleted.empty())
+    if (StoryStep* crash = telling.actionStep(); crash && isCrash(telling) && !deleted.empty())
+        crash->text.next.insert(crash->text.next.begin(),
+                                {QT_TRANSLATE_NOOP("text", "%1 loses %2, which it had reported as stored."),
+                                 {telling.name(), commandNames(deleted)}});
+    else if (!deleted.empty())
         telling.tell(StoryKind::overwritten,
                      counted(deleted.size(), QT_TRANSLATE_NOOP("text", "%1 deletes %2, although it was committed."),
                              QT_TRANSLATE_NOOP("text", "%1 deletes %2, although they were committed."),
@@ -136,6 +142,10 @@ void Commands::tellArrivalOverCommitted(const Telling& telling, Index kept) {
     const Index last = log.lastIndex();
     if (!telling.event.action || !leads(*telling.host) || last <= kept || last > committed_ || !log.has(last) ||
         !isCommandEntry(log.at(last)))
+        return;
+    // A guest can report an old entry with the same line as the action.
+    if (const Log& committed = telling.cluster.committed();
+        telling.isSound && committed.has(last) && committed.termAt(last) == log.termAt(last))
         return;
     const std::vector<IndexedEntry> command{{last, log.at(last)}};
     telling.dropActionStep();

@@ -26,6 +26,8 @@ inline constexpr const char* kIsCutOneWay = QT_TRANSLATE_NOOP("text", "Messages 
 inline constexpr const char* kNewVoters = QT_TRANSLATE_NOOP("text", "The voters are to be %1.");
 inline constexpr const char* kReplacesVoter = QT_TRANSLATE_NOOP("text", "%1 is to replace %2 as a voter.");
 inline constexpr const char* kLosesDisk = QT_TRANSLATE_NOOP("text", "%1 loses all that was on its disk.");
+inline constexpr const char* kDiskForgets =
+    QT_TRANSLATE_NOOP("text", "%1 crashes, and its disk forgets what it had last written.");
 inline constexpr const char* kTransfers = QT_TRANSLATE_NOOP("text", "%1 begins to transfer its leadership to %2.");
 inline constexpr const char* kHearsNoLeader =
     QT_TRANSLATE_NOOP("text", "%1 hears from no leader, and asks for votes in term %2.");

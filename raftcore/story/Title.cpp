@@ -133,6 +133,8 @@ static Text titleOfOneTerm(const Search& run) {
 static Text titleOfRareThings(const Search& run, const std::vector<Action>& actions) {
     if (run.says(story::kLosesDisk))
         return QT_TRANSLATE_NOOP("text", "When a server loses its disk");
+    if (run.says(story::kDiskForgets))
+        return QT_TRANSLATE_NOOP("text", "When a disk forgets what it has written");
     // Raft has kept its promises then. It is the client that has asked for less.
     const auto isLocalRead = [](const Action& each) {
         return each.is<action::Read>() && each.as<action::Read>()->mode == ReadMode::local;

@@ -52,7 +52,7 @@ TEST_F(Handouts, AQuestionComesOnePageBeforeItsAnswer) {
 TEST_F(Handouts, AFigureHasItsPanelsAndExplainsOnlyItsMarks) {
     const QString figure = exported("a.svg", "--content figure --branch all --legend --text letters");
     for (const char* text :
-         {">(a) S1", ">(b) S1", ">(c) Index", ">(d) S5", ">(e) The", ">not committed<", ">has replaced an entry"})
+         {">(a) S1", ">(b) S1", ">(c) Index", ">(d) S5", ">(e) The", ">not committed<", ">an entry of term"})
         EXPECT_EQ(figure.count(text), 1) << text;
     EXPECT_FALSE(figure.contains(">snapshot"));
 }

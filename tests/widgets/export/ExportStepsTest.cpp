@@ -331,7 +331,7 @@ TEST_F(StepsOfExports, TheLegendTakesItsSamplesFromTheFigure) {
         if (const auto* text = std::get_if<scene::Text>(&each.shape))
             legend += text->text + " ";
     }
-    EXPECT_NE(legend.find("has replaced an entry of term 1"), std::string::npos) << legend;
+    EXPECT_NE(legend.find("an entry of term 1 stood here before"), std::string::npos) << legend;
     EXPECT_NE(legend.find("x=2"), std::string::npos) << legend;
     EXPECT_EQ(legend.find("z="), std::string::npos) << legend;
 }

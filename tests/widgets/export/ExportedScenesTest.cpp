@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/StoryBook.h"
+#include "tests/Sizes.h"
 #include "tests/widgets/export/RandomScene.h"
 #include "tests/widgets/export/StepsOfExports.h"
 #include "widgets/export/FigureSheet.h"
@@ -483,6 +484,14 @@ TEST_F(StepsOfExports, AWriteToALeaderThatIsAlreadyReplacedIsToldUntilItIsGivenU
     }
 }
 
+TEST_F(StepsOfExports, NoTextOfAVideoBeginsWithAPronoun) {
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(200); ++seed) {
+        open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
+        for (const scene::VideoScript video = gif(); const scene::SheetText& text : video.texts)
+            EXPECT_FALSE(text.main.starts_with("It ")) << "seed " << seed << ": " << text.main;
+    }
+}
+
 TEST_F(StepsOfExports, AReadThroughTheLogIsSaidToWaitRatherThanBeStale) {
     open(lateAtOldLeader(R"("do": "read", "key": "x", "mode": "log")"));
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
@@ -607,6 +616,17 @@ TEST_F(StepsOfExports, ACrashOfAllServersIsInTheTitleInAnyOrder) {
         {"do": "restart", "server": 2}], "ends": {"main": 80}})")
              .value());
     EXPECT_EQ(source_->title(), "What is committed survives a crash of all servers");
+}
+
+TEST_F(StepsOfExports, ADiskThatForgetsACommittedEntryNamesItAndGivesTheTitle) {
+    open(raft::readScenario(
+             R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "actions": [
+        {"at": 361, "do": "partition", "groups": [[1]]}, {"do": "submit", "server": "leader", "command": "set x 1"},
+        {"at": 486, "do": "stop", "server": 2, "lostEntries": 1}, {"do": "stop", "server": 3}, {"do": "healAll"},
+        {"do": "restart", "server": 2}], "ends": {"main": 59}})")
+             .value());
+    EXPECT_EQ(source_->title(), "When a disk forgets what it has written");
+    EXPECT_TRUE(has(texts(), "loses x=1, which it had reported as stored")) << raft::listOf(texts(), "\n");
 }
 
 TEST_F(StepsOfExports, AFigureHasEachSideOfAPartitionInOnePiece) {

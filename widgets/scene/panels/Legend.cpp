@@ -370,7 +370,7 @@ const std::vector<FigureItem> kFigureSamples{
     {EntryState::committed, QT_TRANSLATE_NOOP("text", "committed, but this server does not know"), kEntrySample},
     {EntryState::known, QT_TRANSLATE_NOOP("text", "committed"), kEntrySample},
     {EntryState::applied, QT_TRANSLATE_NOOP("text", "committed and applied"), kEntrySample},
-    {EntryState::lost, QT_TRANSLATE_NOOP("text", "has replaced an entry of term %1"), 66},
+    {EntryState::lost, QT_TRANSLATE_NOOP("text", "an entry of term %1 stood here before"), 66},
     {&Samples::snapshot, QT_TRANSLATE_NOOP("text", "snapshot up to index %1"), 74},
     {&Samples::configuration, QT_TRANSLATE_NOOP("text", "configuration: who votes"), kEntrySample},
     {&Samples::progress, "nextIndex, matchIndex"},

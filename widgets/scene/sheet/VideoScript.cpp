@@ -599,8 +599,10 @@ private:
         const auto tells = [&](std::size_t back) {
             return beat >= back && beats_[beat - back].isLeadIn && beats_[beat - back].text.main == told;
         };
-        if ((tells(2) || (tells(1) && beat + 1 < beats_.size())) && text.main.starts_with(told) &&
-            text.main.size() > told.size())
+        // If the rest is about the same server, it would begin with "It".
+        const auto serverOf = [this](std::size_t each) { return history_.record(beats_[each].events - 1).server; };
+        if ((tells(2) || (tells(1) && beat + 1 < beats_.size() && serverOf(beat - 1) != serverOf(beat))) &&
+            text.main.starts_with(told) && text.main.size() > told.size())
             text.main.erase(0, text.main.find_first_not_of(' ', told.size()));
         return text;
     }
