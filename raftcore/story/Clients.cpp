@@ -48,7 +48,7 @@ void Clients::observe(const Telling& telling) {
         tellRoutine(telling);
 }
 
-static bool leadsInVain(const Telling& telling) {
+static bool leadsButCannotCommit(const Telling& telling) {
     const Cluster& cluster = telling.cluster;
     const bool hasFullDisk = std::any_of(cluster.hosts().begin(), cluster.hosts().end(),
                                          [](const Host& each) { return each.diskState == DiskState::full; });
@@ -58,7 +58,7 @@ static bool leadsInVain(const Telling& telling) {
 
 /// A read through the log has just been told as a command. If it is stuck, that is what keeps the read safe.
 static void tellStuckRead(const Telling& telling, const Request& request) {
-    if (request.status != RequestStatus::waiting || !leadsInVain(telling) || telling.steps.empty())
+    if (request.status != RequestStatus::waiting || !leadsButCannotCommit(telling) || telling.steps.empty())
         return;
     StoryStep& step = telling.steps.back();
     if (step.event != telling.event.record.index || step.text.source != kSent)
@@ -85,7 +85,7 @@ void Clients::beginRead(const Telling& telling, const Request& request) {
     if (request.status == RequestStatus::answered)
         return telling.dropActionStep();
     step->commands = {unloggedCommand(request)};
-    if (leadsInVain(telling)) {
+    if (leadsButCannotCommit(telling)) {
         step->kind = StoryKind::read;
         addSentences(step->text,
                      {QT_TRANSLATE_NOOP("text", "%1 cannot answer, because no majority confirms that it still leads."),

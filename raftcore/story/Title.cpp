@@ -4,6 +4,7 @@
 #include "raftcore/explain/Majorities.h"
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/StepTexts.h"
 
 #include <algorithm>
 #include <span>
@@ -178,9 +179,6 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
     const Search run{steps};
     if (Text title = titleOfRareThings(run, actions); !title.empty())
         return title;
-    const auto isRefusedForItsLog = [](const StoryStep& each) {
-        return each.kind == StoryKind::noWinner && !each.commands.empty();
-    };
     const auto isFault = [](const StoryStep& each) { return each.kind == StoryKind::action && !each.isMinor; };
     const auto leading = std::min(run.first(StoryKind::leader), run.first(StoryKind::start));
     const auto fault = std::find_if(leading, steps.end(), isFault);

@@ -178,10 +178,12 @@ void addMissingSteps(ExportSource& source, raft::BranchId branch, const Story& s
             step.servers.front() == first.servers.front() && !source.tickAt(listingOf(first).moment))
             missing.insert(missing.begin(), &first);
         missing = worthNaming(missing, step);
-        for (const raft::StoryStep* each : use == StepsFor::video ? missing : Missing())
-            proposeInPassing(*each, step, listingOf(*each));
-        if (use != StepsFor::video)
+        if (use == StepsFor::video) {
+            for (const raft::StoryStep* each : missing)
+                proposeInPassing(*each, step, listingOf(*each));
+        } else {
             addMentions(missing, step, listed);
+        }
         missing = std::move(later);
         hasBegun = true;
     }
@@ -190,8 +192,10 @@ void addMissingSteps(ExportSource& source, raft::BranchId branch, const Story& s
 /// Adds the steps of a branch's story to its captions. A caption replaces the text of the step at its moment.
 void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor use, ExportedSteps& steps) {
     const bool proposes = steps.empty() || source.mixesStory();
-    for (raft::StoryStep& step : story)
-        step.text = use == StepsFor::video ? raft::withoutTimeout(step) : step.text;
+    if (use == StepsFor::video) {
+        for (raft::StoryStep& step : story)
+            step.text = raft::withoutTimeout(step);
+    }
     const raft::EventIndex turn = turningPointOf(story, source.timeline(), branch);
     std::set<raft::EventIndex> kept{turn};
     raft::shorten(story, kMostListed, kept);
