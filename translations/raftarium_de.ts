@@ -29753,14 +29753,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hat aufgeholt, mit einem Snapshot und den Einträgen danach.</translation>
     </message>
     <message>
-        <source>Its heartbeats still reach the others.</source>
-        <translation>Seine Heartbeats erreichen die anderen noch.</translation>
-    </message>
-    <message>
-        <source>Answers to entries and heartbeats</source>
-        <translation>Antworten auf Einträge und Heartbeats</translation>
-    </message>
-    <message>
         <source>After %4 rounds, nobody has won, and %1 asks for votes in term %2.</source>
         <translation>Nach %4 Runden hat niemand gewonnen, und %1 bittet in Term %2 um Stimmen.</translation>
     </message>
@@ -30285,10 +30277,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Wahl der Schritte für den Export</translation>
     </message>
     <message>
-        <source>%1 ends the joint configuration. From now on, it counts only the new voters.</source>
-        <translation>%1 beendet die gemeinsame Konfiguration. Von jetzt an zählt er nur noch die neuen Stimmberechtigten.</translation>
-    </message>
-    <message>
         <source>Changing the members of a Raft cluster</source>
         <translation>Die Mitglieder eines Raft-Clusters ändern</translation>
     </message>
@@ -30594,7 +30582,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>follower, with its election timer</source>
-        <translation>Follower, mit seinem Wahl-Timer</translation>
+        <translation>Follower, mit seinem Wahltimer</translation>
     </message>
     <message>
         <source>timer that is run by hand</source>
@@ -31111,10 +31099,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Lokales Lesen kann einen alten Wert liefern</translation>
     </message>
     <message>
-        <source>committed, not known there</source>
-        <translation>committet, dort unbekannt</translation>
-    </message>
-    <message>
         <source>They</source>
         <translation>Sie</translation>
     </message>
@@ -31267,6 +31251,98 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>an entry of term %1 stood here before</source>
         <translation>hier stand vorher ein Eintrag aus Term %1</translation>
+    </message>
+    <message>
+        <source>From now on, only the new voters count.</source>
+        <translation>Von jetzt an zählen nur noch die neuen Stimmberechtigten.</translation>
+    </message>
+    <message>
+        <source>Its heartbeats still reach the others, so they begin no election.</source>
+        <translation>Seine Heartbeats erreichen die anderen noch, also beginnen sie keine Wahl.</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes, but cannot win.</source>
+        <translation>%1 bittet um Stimmen, kann aber nicht gewinnen.</translation>
+    </message>
+    <message>
+        <source>%1 are a majority.</source>
+        <translation>%1 sind eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>A leader that hears no answers cannot commit</source>
+        <translation>Ein Leader, der keine Antworten hört, kann nicht committen</translation>
+    </message>
+    <message>
+        <source>Followers fall behind, and catch up</source>
+        <translation>Follower fallen zurück und holen auf</translation>
+    </message>
+    <message>
+        <source>learner: no vote, and no timer</source>
+        <translation>Learner: keine Stimme und kein Timer</translation>
+    </message>
+    <message>
+        <source>committed, server unaware</source>
+        <translation>committet, dort unbekannt</translation>
+    </message>
+    <message>
+        <source>Answers to the leader&apos;s messages</source>
+        <translation>Antworten auf die Nachrichten des Leaders</translation>
+    </message>
+    <message>
+        <source>This read needs no entry: a majority has confirmed the leader.</source>
+        <translation>Dieses Lesen braucht keinen Eintrag: Eine Mehrheit hat den Leader bestätigt.</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3.</source>
+        <translation>%1 hat in Term %3 für %2 gestimmt.</translation>
+    </message>
+    <message>
+        <source>%1 gives %2 no vote, because it has voted for %3 in this term.</source>
+        <translation>%1 gibt %2 keine Stimme, weil er in diesem Term für %3 gestimmt hat.</translation>
+    </message>
+    <message>
+        <source>Its disk has kept that vote through the crash.</source>
+        <translation>Seine Platte hat diese Stimme über den Absturz hinweg behalten.</translation>
+    </message>
+    <message>
+        <source>The learner %1 does not count.</source>
+        <translation>Der Learner %1 zählt nicht mit.</translation>
+    </message>
+    <message>
+        <source>The learners %1 do not count.</source>
+        <translation>Die Learner %1 zählen nicht mit.</translation>
+    </message>
+    <message>
+        <source>What timing does to Raft</source>
+        <translation>Wie sich Zeiten auf Raft auswirken</translation>
+    </message>
+    <message>
+        <source>A new leader begins with an empty entry</source>
+        <translation>Ein neuer Leader beginnt mit einem leeren Eintrag</translation>
+    </message>
+    <message>
+        <source>When votes get lost</source>
+        <translation>Wenn Stimmen verloren gehen</translation>
+    </message>
+    <message>
+        <source>A removed server disturbs the cluster</source>
+        <translation>Ein entfernter Server stört den Cluster</translation>
+    </message>
+    <message>
+        <source>A learner gets the log, but does not count</source>
+        <translation>Ein Learner bekommt das Log, zählt aber nicht mit</translation>
+    </message>
+    <message>
+        <source>A vote survives a crash</source>
+        <translation>Eine Stimme übersteht einen Absturz</translation>
+    </message>
+    <message>
+        <source>Each server has one vote in each term</source>
+        <translation>Jeder Server hat in jedem Term eine Stimme</translation>
+    </message>
+    <message>
+        <source>a change of members</source>
+        <translation>eine Änderung der Mitglieder</translation>
     </message>
 </context>
 </TS>

@@ -29721,14 +29721,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 靠快照和其后的条目追上了。</translation>
     </message>
     <message>
-        <source>Its heartbeats still reach the others.</source>
-        <translation>它的心跳仍能到达其他服务器。</translation>
-    </message>
-    <message>
-        <source>Answers to entries and heartbeats</source>
-        <translation>对条目和心跳的回复</translation>
-    </message>
-    <message>
         <source>After %4 rounds, nobody has won, and %1 asks for votes in term %2.</source>
         <translation>经过 %4 轮仍无人获胜，%1 在任期 %2 请求投票。</translation>
     </message>
@@ -30251,10 +30243,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>choosing the steps to export</source>
         <translation>选择要导出的步骤</translation>
-    </message>
-    <message>
-        <source>%1 ends the joint configuration. From now on, it counts only the new voters.</source>
-        <translation>%1 结束联合配置。从现在起，它只计算新的投票成员。</translation>
     </message>
     <message>
         <source>Changing the members of a Raft cluster</source>
@@ -31079,10 +31067,6 @@ Click to go to the event that wrote it.</source>
         <translation>本地读取可能返回旧值</translation>
     </message>
     <message>
-        <source>committed, not known there</source>
-        <translation>已提交，此处尚未得知</translation>
-    </message>
-    <message>
         <source>They</source>
         <translation>它们</translation>
     </message>
@@ -31235,6 +31219,98 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>an entry of term %1 stood here before</source>
         <translation>这里原来是任期 %1 的条目</translation>
+    </message>
+    <message>
+        <source>From now on, only the new voters count.</source>
+        <translation>从现在起，只计算新的投票成员。</translation>
+    </message>
+    <message>
+        <source>Its heartbeats still reach the others, so they begin no election.</source>
+        <translation>它的心跳仍能到达其他服务器，所以它们不会发起选举。</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes, but cannot win.</source>
+        <translation>%1 请求投票，但无法获胜。</translation>
+    </message>
+    <message>
+        <source>%1 are a majority.</source>
+        <translation>%1 构成多数派。</translation>
+    </message>
+    <message>
+        <source>A leader that hears no answers cannot commit</source>
+        <translation>收不到回复的领导者无法提交</translation>
+    </message>
+    <message>
+        <source>Followers fall behind, and catch up</source>
+        <translation>多个跟随者落后，又追了上来</translation>
+    </message>
+    <message>
+        <source>learner: no vote, and no timer</source>
+        <translation>学习者：没有投票权，也没有计时器</translation>
+    </message>
+    <message>
+        <source>committed, server unaware</source>
+        <translation>已提交，此处尚未得知</translation>
+    </message>
+    <message>
+        <source>Answers to the leader&apos;s messages</source>
+        <translation>对领导者消息的回复</translation>
+    </message>
+    <message>
+        <source>This read needs no entry: a majority has confirmed the leader.</source>
+        <translation>这次读取不需要条目：多数派已确认领导者。</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3.</source>
+        <translation>%1 已在任期 %3 投票给 %2。</translation>
+    </message>
+    <message>
+        <source>%1 gives %2 no vote, because it has voted for %3 in this term.</source>
+        <translation>%1 不给 %2 投票，因为它在本任期已投票给 %3。</translation>
+    </message>
+    <message>
+        <source>Its disk has kept that vote through the crash.</source>
+        <translation>它的磁盘在崩溃后仍保存着这次投票。</translation>
+    </message>
+    <message>
+        <source>The learner %1 does not count.</source>
+        <translation>学习者 %1 不计算在内。</translation>
+    </message>
+    <message>
+        <source>The learners %1 do not count.</source>
+        <translation>学习者 %1 都不计算在内。</translation>
+    </message>
+    <message>
+        <source>What timing does to Raft</source>
+        <translation>时序对 Raft 的影响</translation>
+    </message>
+    <message>
+        <source>A new leader begins with an empty entry</source>
+        <translation>新领导者从一个空条目开始</translation>
+    </message>
+    <message>
+        <source>When votes get lost</source>
+        <translation>当选票丢失时</translation>
+    </message>
+    <message>
+        <source>A removed server disturbs the cluster</source>
+        <translation>被移除的服务器干扰集群</translation>
+    </message>
+    <message>
+        <source>A learner gets the log, but does not count</source>
+        <translation>学习者获得日志，但不计算在内</translation>
+    </message>
+    <message>
+        <source>A vote survives a crash</source>
+        <translation>投票在崩溃后依然保留</translation>
+    </message>
+    <message>
+        <source>Each server has one vote in each term</source>
+        <translation>每台服务器在每个任期只有一票</translation>
+    </message>
+    <message>
+        <source>a change of members</source>
+        <translation>成员变更</translation>
     </message>
 </context>
 </TS>

@@ -45,10 +45,18 @@ std::string blockedWords(std::optional<MessageKind> kind) {
     if (kind == MessageKind::requestVoteReply || kind == MessageKind::preVoteReply)
         return asWords(QT_TRANSLATE_NOOP("text", "Votes"));
     if (kind == MessageKind::appendEntriesReply)
-        return asWords(QT_TRANSLATE_NOOP("text", "Answers to entries and heartbeats"));
+        return asWords(QT_TRANSLATE_NOOP("text", "Answers to the leader's messages"));
     return kind == MessageKind::clientReply ? asWords(QT_TRANSLATE_NOOP("text", "Answers to clients"))
                                             : asWords(QT_TRANSLATE_NOOP("text", "Some messages"));
 }
+
+/// Without a sender or a receiver, with a receiver, with a sender, and with both.
+constexpr std::array<const char*, 4> kBlocked{QT_TRANSLATE_NOOP("text", "%1 no longer get through."),
+                                              QT_TRANSLATE_NOOP("text", "%1 no longer get to %3."),
+                                              QT_TRANSLATE_NOOP("text", "%1 from %2 no longer get through."),
+                                              QT_TRANSLATE_NOOP("text", "%1 from %2 no longer get to %3.")};
+constexpr const char* kNoneBlocked = QT_TRANSLATE_NOOP("text", "Messages are no longer blocked.");
+constexpr const char* kFewerBlocked = QT_TRANSLATE_NOOP("text", "Fewer messages are blocked.");
 
 struct SwitchText {
     std::optional<bool> action::SetOptions::*option;
@@ -191,11 +199,7 @@ private:
     }
 
     [[nodiscard]] bool tellBlockade(const Blockade& blockade) const {
-        const char* sentence = blockade.from == 0
-                                   ? (blockade.to == 0 ? QT_TRANSLATE_NOOP("text", "%1 no longer get through.")
-                                                       : QT_TRANSLATE_NOOP("text", "%1 no longer get to %3."))
-                               : blockade.to == 0 ? QT_TRANSLATE_NOOP("text", "%1 from %2 no longer get through.")
-                                                  : QT_TRANSLATE_NOOP("text", "%1 from %2 no longer get to %3.");
+        const char* sentence = kBlocked[(blockade.from == 0 ? 0U : 2U) + (blockade.to == 0 ? 0U : 1U)];
         return mention({sentence, {blockedWords(blockade.message), nameOf(blockade.from), nameOf(blockade.to)}},
                        {blockade.from, blockade.to});
     }
@@ -217,9 +221,7 @@ private:
         if (const auto* block = action_.as<action::Block>())
             return tellBlockade(block->blockade);
         return action_.is<action::Unblock>() &&
-               mention(cluster_.network().blockades().empty()
-                           ? QT_TRANSLATE_NOOP("text", "Messages are no longer blocked.")
-                           : QT_TRANSLATE_NOOP("text", "Fewer messages are blocked."));
+               mention(cluster_.network().blockades().empty() ? kNoneBlocked : kFewerBlocked);
     }
 
     [[nodiscard]] bool tellOfMessage() const {
@@ -369,6 +371,11 @@ Text defectsText(const Cluster& cluster) {
 }
 
 void tellAction(const Telling& telling) { ActionTeller(telling).tell(); }
+
+bool isAboutBlockade(const Text& text) {
+    return text.source == kNoneBlocked || text.source == kFewerBlocked ||
+           std::any_of(kBlocked.begin(), kBlocked.end(), [&text](const char* each) { return text.source == each; });
+}
 
 bool isTampering(const Action& action) {
     const auto* stop = action.as<action::Stop>();

@@ -23,4 +23,7 @@ Text defectsText(const Cluster& cluster);
 /// Whether the action takes away what Raft relies on: it makes up a message, or takes from a disk what was written.
 bool isTampering(const Action& action);
 
+/// Whether a text says that messages are blocked or unblocked.
+bool isAboutBlockade(const Text& text);
+
 } // namespace raft::story

@@ -118,6 +118,9 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
                                 {server}});
         else if (!request.read)
             addSentences(text, QT_TRANSLATE_NOOP("text", "This read went through the log."));
+        else if (telling.isSound)
+            addSentences(text,
+                         QT_TRANSLATE_NOOP("text", "This read needs no entry: a majority has confirmed the leader."));
     }
     telling.tell(StoryKind::read, std::move(text), {request.server}, {unloggedCommand(request)});
 }

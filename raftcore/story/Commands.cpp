@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/Commands.h"
 
+#include "raftcore/explain/Reach.h"
 #include "raftcore/simulation/actions/Actions.h"
 
 #include <algorithm>
@@ -9,8 +10,6 @@ namespace raft::story {
 
 static constexpr std::size_t kMostDoomed = 64;
 static constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
-static constexpr const char* kHeldUnheard =
-    QT_TRANSLATE_NOOP("text", "A majority holds %2, but their answers do not reach %1. So it is not committed.");
 
 /// Opening a session is no command of a user.
 static bool isCommandEntry(const Entry& entry) {
@@ -241,7 +240,8 @@ void Commands::tellUnheard(const Telling& telling, const IndexedEntry& command, 
         return;
     open.isStuck = false;
     if (isPredictable(cluster) && command.index > cluster.committed().lastIndex() &&
-        cluster.network().isCut(telling.host->id(), leader) && !mayCommitNewEntries(cluster, leader))
+        !explaining::passes(cluster, MessageKind::appendEntriesReply, telling.host->id(), leader) &&
+        !mayCommitNewEntries(cluster, leader))
         telling.tell(StoryKind::stuck, {kHeldUnheard, {cluster.nameOf(leader), commandNames({command})}},
                      serversWith(leader, open.holders), {command});
 }

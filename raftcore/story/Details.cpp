@@ -76,8 +76,42 @@ void Details::observe(const Telling& telling) {
     if (!unanswered_.empty())
         tellRetry(telling);
     const bool isAwaited = (duplicated_ && tellSecondCopy(telling)) || (!awaited_.empty() && tellArrival(telling));
-    if (!isAwaited && telling.host && !telling.host->isGuest())
+    if (!isAwaited && telling.host && !telling.host->isGuest()) {
         tellFirsts(telling);
+        followVotes(telling);
+    }
+}
+
+/// Whoever acts in the middle of an election wants to see single votes.
+void Details::followVotes(const Telling& telling) {
+    const Cluster& cluster = telling.cluster;
+    const PersistentState& voter = telling.state().persistent;
+    const bool hasVoted = voter.votedFor != 0 && voter.votedFor != telling.host->id();
+    const auto campaigns = [&](const Host& host) {
+        const ServerState& state = host.server.state();
+        return host.id() != telling.host->id() && !host.stopped && state.role == Role::candidate &&
+               state.persistent.currentTerm == voter.currentTerm;
+    };
+    if (StoryStep* step = telling.actionStep();
+        step && telling.isSound && cluster.weather().isCalm() &&
+        std::any_of(cluster.hosts().begin(), cluster.hosts().end(), campaigns)) {
+        if (std::exchange(steeredTerm_, voter.currentTerm) != voter.currentTerm)
+            remembering_ = {};
+        if (hasVoted && telling.event.action->is<action::Restart>())
+            remembering_.insert(telling.host->id());
+        if (hasVoted && telling.event.action->is<action::Stop>())
+            addSentences(step->text, {QT_TRANSLATE_NOOP("text", "%1 has voted for %2 in term %3."),
+                                      {telling.name(), cluster.nameOf(voter.votedFor), number(voter.currentTerm)}});
+    }
+    const std::pair refusal(voter.currentTerm, remembering_.contains(telling.host->id()));
+    if (!hasVoted || !telling.reason(Reason::voteRefusedGiven) || voter.currentTerm != steeredTerm_ ||
+        refusal <= refusalTold_)
+        return;
+    refusalTold_ = refusal;
+    StoryStep& step = telling.tellOfHost(StoryKind::detail, kHasVoted,
+                                         {cluster.nameOf(telling.sender()), cluster.nameOf(voter.votedFor)});
+    if (refusal.second)
+        addSentences(step.text, kRemembersVote);
 }
 
 void Details::noteAction(const Telling& telling) {

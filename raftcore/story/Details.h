@@ -19,6 +19,7 @@ private:
     bool tellArrival(const Telling& telling);
     bool tellSecondCopy(const Telling& telling);
     void tellRetry(const Telling& telling);
+    void followVotes(const Telling& telling);
     void tellFirsts(const Telling& telling);
 
     /// The messages that were delayed or duplicated by hand, by their numbers, with the sentence for their arrival.
@@ -33,6 +34,11 @@ private:
     bool isSteered_ = false;
     /// Whether the last such action can make entries arrive twice.
     bool isRepeatedByHand_ = false;
+    /// The last term in whose election somebody has acted, and the servers that have restarted with a vote in it.
+    Term steeredTerm_ = 0;
+    ServerSet remembering_;
+    /// The last term of which a refused vote was told, and whether that voter had restarted.
+    std::pair<Term, bool> refusalTold_{};
     std::vector<Reason> told_;
 };
 

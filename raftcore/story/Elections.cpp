@@ -80,7 +80,7 @@ static void tellNoMajority(const Telling& telling, MessageKind request) {
     const ServerId id = telling.host->id();
     Text text(request == MessageKind::preVote
                   ? QT_TRANSLATE_NOOP("text", "%1 asks whether it could win, and keeps its term meanwhile.")
-                  : QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2, but cannot win."),
+                  : kCannotWin,
               {telling.name(), number(telling.state().persistent.currentTerm)});
     addSentences(text, shortfallOf(telling.cluster, id, request));
     if (request == MessageKind::requestVote && telling.cluster.timing().electionTimers == TimerMode::automatic)
@@ -127,9 +127,7 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
     const bool isByHand = telling.actionStep() && telling.event.action->is<action::Timeout>();
     if (isRemoved(telling)) {
         if (isByHand || !removed_.contains(id))
-            telling.tellOfHost(
-                StoryKind::election,
-                QT_TRANSLATE_NOOP("text", "%1 does not know that it was removed, and keeps asking for votes."));
+            telling.tellOfHost(StoryKind::detail, kAsksThoughRemoved);
         removed_.insert(id);
     } else if (isPredictable(telling.cluster) && !reachesMajority(telling.cluster, id, request)) {
         if (isByHand || hopeless_.intersection(reachOf(telling.cluster, id, request)).empty())

@@ -2,6 +2,7 @@
 #include "raftcore/story/Folding.h"
 
 #include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/Followers.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Shortening.h"
@@ -93,7 +94,7 @@ void addTimeout(StoryStep& victory, const StoryStep& attempt) {
 /// Whether somebody has begun one of the elections that these steps end with.
 bool hasTimeoutByHand(StepRun steps) {
     std::size_t first = steps.size();
-    while (first > 0 && steps[first - 1].kind == Kind::election)
+    while (first > 0 && (steps[first - 1].kind == Kind::election || steps[first - 1].kind == Kind::detail))
         --first;
     return first > 0 && first < steps.size() && steps[first - 1].text.source == kTimerRunsOut;
 }
@@ -107,8 +108,8 @@ Steps withoutAttempts(const Steps& steps) {
         const bool isAttempt =
             step.kind == Kind::election || (step.kind == Kind::noWinner && !isRefusedForItsLog(step));
         const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == Kind::action;
-        const bool isSplitByHand = step.text.source == kVotesSplit && hasTimeoutByHand(StepRun(steps).first(i));
-        if (!isAttempt || !isWonLater || isByHand || isSplitByHand)
+        const bool failsByHand = step.kind == Kind::noWinner && hasTimeoutByHand(StepRun(steps).first(i));
+        if (!isAttempt || !isWonLater || isByHand || failsByHand)
             result.push_back(step);
         else if (i > 0)
             addTimeout(result.back(), step);
@@ -208,14 +209,32 @@ StoryStep commandsAsOne(StepRun run, const Cluster& names) {
     return all;
 }
 
-/// Merges commands with their commits, as far as none of them is left open.
+/// That is so where there are few of them, and nobody does anything else.
+bool isAboutCommands(const Steps& steps) {
+    constexpr std::ptrdiff_t kMostCommands = 5;
+    return std::none_of(steps.begin(), steps.end(), [](const StoryStep& each) { return each.kind == Kind::action; }) &&
+           std::count_if(steps.begin(), steps.end(), isArrival) <= kMostCommands;
+}
+
+bool isLoggedRead(const StoryStep& step) {
+    return step.commands.size() == 1 && step.commands.front().entry.command()->kind == CommandKind::get;
+}
+
+/// Merges commands with their commits, as far as none of them is left open. One after the other, they merge unless they
+/// are the subject.
 Steps withWholeCommands(const Steps& steps, const Cluster& names) {
+    const bool isSubject = isAboutCommands(steps);
     Steps result;
     for (std::size_t first = 0; first < steps.size();) {
         std::set<Index> open;
         std::size_t closed = first;
         std::size_t arrivals = first;
         for (std::size_t i = first; i < steps.size() && (isArrival(steps[i]) || isPlainCommit(steps[i])); ++i) {
+            // After the commit of an earlier command, the sentence would not say that this one is sent.
+            if (isArrival(steps[i]) && !isArrival(steps[first]))
+                break;
+            if (i > first && closed == i && (isSubject || isLoggedRead(steps[i])))
+                break;
             for (const IndexedEntry& each : steps[i].commands)
                 static_cast<void>(isArrival(steps[i]) ? open.insert(each.index).second : open.erase(each.index) > 0);
             closed = open.empty() ? i + 1 : closed;
@@ -299,7 +318,9 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
     const auto continues = [&](StepRun run, const StoryStep& next) {
         // The refusal of an old leader's message is only how it hears of the new term.
         const bool isPart = isRepair(run.back()) || (run.back().kind == Kind::detail && next.kind == Kind::stepsDown);
-        return isPart && (isRepair(next) || (next.kind == Kind::detail && next.text.source == kOldLeaderRefused)) &&
+        // A candidate that has just caught up begins something new.
+        return isPart && next.text.source != kHearsOfTermFrom &&
+               (isRepair(next) || (next.kind == Kind::detail && next.text.source == kOldLeaderRefused)) &&
                next.time - run.back().time < kSoon && !(run.size() == 1 && run.front().kind == Kind::lost);
     };
     return mergedRuns(steps, continues, [&names](StepRun run) { return repairsAsOne(run, names); });
@@ -371,14 +392,12 @@ void markRoutineEndsOfJoint(Steps& steps) {
 Steps withoutDoubles(const Steps& steps) {
     const auto continues = [](StepRun run, const StoryStep& next) {
         const StoryStep& last = run.back();
-        const bool isLoggedRead = last.kind == Kind::committed && next.kind == Kind::read && last.time == next.time &&
-                                  last.commands.size() == 1 &&
-                                  last.commands.front().entry.command()->kind == CommandKind::get;
+        const bool isAnswer =
+            last.kind == Kind::committed && next.kind == Kind::read && last.time == next.time && isLoggedRead(last);
         // The refusal of an old leader's message is only how it hears of the new term.
         const bool isHowItHears =
             last.text.source == kOldLeaderRefused && next.kind == Kind::leader && !next.text.next.empty();
-        return isLoggedRead || isHowItHears ||
-               (next.kind == Kind::command && next.text == last.text && !isArrival(next));
+        return isAnswer || isHowItHears || (next.kind == Kind::command && next.text == last.text && !isArrival(next));
     };
     return mergedRuns(steps, continues, [](StepRun run) { return run.back(); });
 }
@@ -520,6 +539,16 @@ Steps withTimeoutsAsOne(const Steps& steps, const Cluster& names) {
     });
 }
 
+/// Many blocked messages only steer a run to where its author wants it. A few are what the run is about.
+void keepFewBlockades(Steps& steps) {
+    constexpr std::ptrdiff_t kMostKept = 4;
+    const auto isBlockade = [](const StoryStep& each) { return isAboutBlockade(each.text); };
+    if (std::count_if(steps.begin(), steps.end(), isBlockade) > kMostKept)
+        return;
+    for (StoryStep& step : steps)
+        step.isMinor = step.isMinor && !isBlockade(step);
+}
+
 /// A server that has handed over its leadership, and is stopped by the next action, has not had an accident.
 void nameShutdowns(Steps& steps) {
     ServerId leaving = 0;
@@ -537,6 +566,7 @@ void nameShutdowns(Steps& steps) {
 } // namespace
 
 std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) {
+    keepFewBlockades(steps);
     const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
     if (!std::all_of(steps.begin(), steps.end(), isMinor))
         std::erase_if(steps, isMinor);
@@ -571,11 +601,18 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
         // After a snapshot, the logs do not look the same.
         return !host.isGuest() && log.baseIndex() == 0 && log.hash() == end.committed().hash();
     };
+    const auto isBehind = [&end](const Host& host) {
+        return host.isActive() && end.leader() != 0 &&
+               end.server(end.leader()).configuration.members().contains(host.id()) && !missedBy(end, host).empty();
+    };
     if (standing.next.empty() && end.hosts().size() > 1 && end.committed().lastIndex() > 0 &&
         std::all_of(end.hosts().begin(), end.hosts().end(), hasAllCommitted))
         addSentences(standing, QT_TRANSLATE_NOOP("text", "All servers have the same log."));
     else if (!steps.empty() && isConclusion(steps.back()))
         return;
+    else if (const auto behind = std::find_if(end.hosts().begin(), end.hosts().end(), isBehind);
+             behind != end.hosts().end())
+        addSentences(standing, {kLacks, {end.nameOf(behind->id()), commandNames(missedBy(end, *behind))}});
     steps.push_back({end.eventCount() - 1, end.now(), Kind::standing, std::move(standing)});
 }
 

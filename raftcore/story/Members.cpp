@@ -117,15 +117,14 @@ void Members::tellAppended(const Telling& telling, const Configuration& next) {
                 text, QT_TRANSLATE_NOOP("text", "That needs a majority of the old voters and a majority of the new."));
     } else if (!committed_.outgoing.empty()) {
         text = {kEndsJoint, {telling.name()}};
+        if (isInForce)
+            addSentences(text, QT_TRANSLATE_NOOP("text", "From now on, only the new voters count."));
     } else if (next.voters != committed_.voters) {
         text = {QT_TRANSLATE_NOOP("text", "%1 begins to change the voters to %2."), {telling.name(), voters}};
     } else if (!learners.empty() && learners.without(wantedVoters(telling)).empty()) {
         text = counted(learners.size(), kFirstLearner, kFirstLearners, {serverNames(learners, cluster)});
     } else if (!learners.empty()) {
-        text = counted(learners.size(),
-                       QT_TRANSLATE_NOOP("text", "%1 joins as a learner, which gets the log but has no vote."),
-                       QT_TRANSLATE_NOOP("text", "%1 join as learners, which get the log but have no vote."),
-                       {serverNames(learners, cluster)});
+        text = counted(learners.size(), kJoinsAsLearner, kJoinAsLearners, {serverNames(learners, cluster)});
     } else {
         return;
     }

@@ -14,8 +14,12 @@ inline constexpr const char* kFirstLearner =
     QT_TRANSLATE_NOOP("text", "%1 first gets the log as a learner, without a vote.");
 inline constexpr const char* kFirstLearners =
     QT_TRANSLATE_NOOP("text", "%1 first get the log as learners, without a vote.");
+inline constexpr const char* kJoinsAsLearner =
+    QT_TRANSLATE_NOOP("text", "%1 joins as a learner, which gets the log but has no vote.");
+inline constexpr const char* kJoinAsLearners =
+    QT_TRANSLATE_NOOP("text", "%1 join as learners, which get the log but have no vote.");
 inline constexpr const char* kEndsJoint =
-    QT_TRANSLATE_NOOP("text", "%1 ends the joint configuration. From now on, it counts only the new voters.");
+    QT_TRANSLATE_NOOP("text", "Both majorities hold the joint configuration, so %1 appends the new one.");
 
 inline constexpr const char* kChangeCommitted =
     QT_TRANSLATE_NOOP("text", "The change is committed: %1 are the voters.");

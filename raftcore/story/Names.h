@@ -31,6 +31,7 @@ inline constexpr const char* kDiskForgets =
 inline constexpr const char* kTransfers = QT_TRANSLATE_NOOP("text", "%1 begins to transfer its leadership to %2.");
 inline constexpr const char* kHearsNoLeader =
     QT_TRANSLATE_NOOP("text", "%1 hears from no leader, and asks for votes in term %2.");
+inline constexpr const char* kCannotWin = QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2, but cannot win.");
 inline constexpr const char* kWinsWithVote = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.");
 inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3.");
 inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down.");
@@ -43,6 +44,12 @@ inline constexpr const char* kLosesQuorum =
     QT_TRANSLATE_NOOP("text", "%1 has not heard from a majority for too long, and steps down.");
 inline constexpr const char* kStillActsAsLeader =
     QT_TRANSLATE_NOOP("text", "%1 has not heard of term %2, and still acts as leader.");
+inline constexpr const char* kAsksThoughRemoved =
+    QT_TRANSLATE_NOOP("text", "%1 does not know that it was removed, and keeps asking for votes.");
+inline constexpr const char* kHasVoted =
+    QT_TRANSLATE_NOOP("text", "%1 gives %2 no vote, because it has voted for %3 in this term.");
+inline constexpr const char* kRemembersVote =
+    QT_TRANSLATE_NOOP("text", "Its disk has kept that vote through the crash.");
 inline constexpr const char* kNoWinnerBefore = QT_TRANSLATE_NOOP("text", "Term %1 had no winner.");
 //: The number is 2 or more
 inline constexpr const char* kNoWinnersBefore = QT_TRANSLATE_NOOP("text", "%1 earlier elections had no winner.");
@@ -50,6 +57,8 @@ inline constexpr const char* kVotesSplit =
     QT_TRANSLATE_NOOP("text", "The votes of term %1 split %2 between %3, so nobody has a majority.");
 inline constexpr const char* kNotHeld = QT_TRANSLATE_NOOP("text", "The new leader does not hold %1.");
 inline constexpr const char* kReachesOnly = QT_TRANSLATE_NOOP("text", "%1 can count on only %2 of %3 servers.");
+inline constexpr const char* kHeldUnheard =
+    QT_TRANSLATE_NOOP("text", "A majority holds %2, but their answers do not reach %1. So it is not committed.");
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
 inline constexpr const char* kOldLeaderRefused =
     QT_TRANSLATE_NOOP("text", "%1 refuses a message of %2, whose term is over.");

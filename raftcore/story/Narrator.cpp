@@ -133,6 +133,16 @@ void Narrator::observe(const Event& event, const Cluster& after, const Safety& s
     }
 }
 
+/// Otherwise "2 of 3 servers" would seem wrong beside a picture of four.
+static Text uncountedText(const Cluster& cluster) {
+    const ServerSet learners =
+        cluster.leader() == 0 ? ServerSet() : cluster.server(cluster.leader()).configuration.learners;
+    if (learners.empty())
+        return {};
+    return counted(learners.size(), QT_TRANSLATE_NOOP("text", "The learner %1 does not count."),
+                   QT_TRANSLATE_NOOP("text", "The learners %1 do not count."), {serverNames(learners, cluster)});
+}
+
 void Narrator::observeAction(const Telling& telling) {
     tellAction(telling);
     StoryStep* step = telling.actionStep();
@@ -163,6 +173,7 @@ void Narrator::observeAction(const Telling& telling) {
                                   {telling.cluster.nameOf(stop->server)}});
     } else if (changesLinks && (now != prospect_ || isHarmless || stopsLast) && now != Prospect::unknown) {
         addSentences(step->text, prospectText(telling.cluster, now, prospect_));
+        addSentences(step->text, uncountedText(telling.cluster));
         step->isMinor = false;
     }
 }

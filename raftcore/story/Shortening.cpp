@@ -55,6 +55,12 @@ int importanceOf(Kind kind) {
 static int importanceOf(const StoryStep& step) {
     if (step.text.source == kEndsJoint && step.kind == Kind::detail)
         return importanceOf(Kind::committed);
+    if (step.text.source == kAsksThoughRemoved)
+        return importanceOf(Kind::mistake);
+    // Such a rule is at work only because somebody has set it up.
+    if (step.kind == Kind::detail && step.text.source != kOldLeaderRefused &&
+        std::none_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
+        return importanceOf(Kind::read);
     // A commit with more to say ends what an earlier step has left open.
     if (step.kind == Kind::committed && !step.text.next.empty())
         return importanceOf(Kind::stuck);
@@ -192,6 +198,16 @@ std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps, 
         }
     }
     return order;
+}
+
+std::set<EventIndex> beyondRoutine(const std::vector<StoryStep>& steps, const std::set<EventIndex>& kept) {
+    const std::vector<int> importances = importancesOf(steps, kept);
+    std::set<EventIndex> events;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        if (importances[i] >= importanceOf(Kind::action) || steps[i].kind == Kind::command || commandDuring(steps, i))
+            events.insert(steps[i].event);
+    }
+    return events;
 }
 
 void shorten(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {

@@ -23,6 +23,9 @@ std::optional<std::size_t> commandDuring(const std::vector<StoryStep>& steps, st
 /// step last.
 std::vector<std::size_t> orderOfLeavingOut(const std::vector<StoryStep>& steps, const std::set<EventIndex>& kept = {});
 
+/// The events of the steps that are more than routine: somebody acts, or something happens that explains the outcome.
+std::set<EventIndex> beyondRoutine(const std::vector<StoryStep>& steps, const std::set<EventIndex>& kept);
+
 /// Leaves out steps in that order, until at most this many are left.
 void shorten(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept = {});
 

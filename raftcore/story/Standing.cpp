@@ -101,7 +101,8 @@ static Text powerlessText(const Cluster& cluster, ServerId leader) {
                (host.isActive() && explaining::passes(cluster, MessageKind::appendEntries, leader, host.id()));
     };
     if (std::all_of(cluster.hosts().begin(), cluster.hosts().end(), hears))
-        addSentences(text, QT_TRANSLATE_NOOP("text", "Its heartbeats still reach the others."));
+        addSentences(text,
+                     QT_TRANSLATE_NOOP("text", "Its heartbeats still reach the others, so they begin no election."));
     return text;
 }
 
@@ -116,7 +117,12 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     if (now == Prospect::electionPossible)
         return leader == 0 ? QT_TRANSLATE_NOOP("text", "The heartbeats stop, and nobody leads.")
                            : QT_TRANSLATE_NOOP("text", "The others will hear nothing from their leader.");
-    if (now == Prospect::unknown)
+    // A higher term within reach is about to end its rule.
+    const auto deposes = [&](const Host& host) {
+        return host.server.state().persistent.currentTerm > cluster.server(leader).persistent.currentTerm &&
+               reachOf(cluster, leader, MessageKind::appendEntries).contains(host.id());
+    };
+    if (now == Prospect::unknown || std::any_of(cluster.hosts().begin(), cluster.hosts().end(), deposes))
         return {};
     const ServerSet voters = cluster.server(leader).configuration.allVoters();
     return {before == Prospect::leaderHasMajority

@@ -3,6 +3,7 @@
 
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Standing.h"
 
 #include <algorithm>
 
@@ -52,9 +53,13 @@ bool tellsSendingAndCommit(const StoryStep& step) {
     return step.text.source == kOneCommitted || step.text.source == kSomeCommitted;
 }
 
-Text withoutTimeout(const StoryStep& step) {
-    if (step.kind != Kind::leader && !isRefusedForItsLog(step))
-        return step.text;
+static Text commitOf(const StoryStep& step) {
+    return {step.text.source == kOneCommitted ? QT_TRANSLATE_NOOP("text", "%1 is committed.")
+                                              : QT_TRANSLATE_NOOP("text", "%1 are committed."),
+            {step.text.arguments[1]}};
+}
+
+static Text withoutTimeout(const StoryStep& step) {
     std::vector<Text> sentences = step.text.next;
     sentences.insert(sentences.begin(), firstSentenceOf(step.text));
     Text text;
@@ -67,7 +72,33 @@ Text withoutTimeout(const StoryStep& step) {
     return text;
 }
 
-Text sendingOf(const StoryStep& step) { return {kSent, step.text.arguments}; }
+StoryStep forVideo(StoryStep step) {
+    if (step.kind == Kind::leader || isVictory(step.text) || isRefusedForItsLog(step)) {
+        step.text = withoutTimeout(step);
+    } else if (tellsSendingAndCommit(step)) {
+        step.text.next.insert(step.text.next.begin(), commitOf(step));
+        step.text.source = kSent;
+    } else if (step.text.source == kCannotWin) {
+        step.text.source = QT_TRANSLATE_NOOP("text", "%1 asks for votes, but cannot win.");
+    }
+    return step;
+}
+
+Text sendingOf(const StoryStep& step) {
+    const bool isOfSeveral = step.text.source == kSent && step.commands.size() > 1;
+    return tellsSendingAndCommit(step) || isOfSeveral ? Text(kSent, step.text.arguments) : Text();
+}
+
+Text majorityOf(const StoryStep& step, const Cluster& then) {
+    const ServerId leader = knownLeader(then);
+    if (step.kind != Kind::committed || !step.text.next.empty() || leader == 0 || !isPredictable(then))
+        return {};
+    const Configuration& members = then.server(leader).configuration;
+    const ServerSet reached = reachOf(then, leader, MessageKind::appendEntries).intersection(members.voters);
+    if (!members.outgoing.empty() || reached == members.voters || reached.size() != members.votesNeeded())
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "%1 are a majority."), {serverNames(reached, then)}};
+}
 
 Text stepDownOf(const StoryStep& step) {
     const bool beginsSo = step.text.source == kHearsOfTerm || step.text.source == kHearsOfTermFrom ||
@@ -77,17 +108,16 @@ Text stepDownOf(const StoryStep& step) {
 
 Text shortestTextOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
-    if (step.kind == Kind::lost || text.source == kAsksThroughLog || text.source == kLosesQuorum)
+    // A leader that has removed itself steps down with the commit.
+    if (step.kind == Kind::lost || text.source == kAsksThroughLog || text.source == kLosesQuorum ||
+        text.source == kChangeCommitted)
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
-        return {text.source == kOneCommitted ? QT_TRANSLATE_NOOP("text", "%1 is committed.")
-                                             : QT_TRANSLATE_NOOP("text", "%1 are committed."),
-                {text.arguments[1]}};
+        return commitOf(step);
     if (text.source == kBeginsJoint || text.source == kBeginsJointInShort)
         return {kBeginsJointInShort, text.arguments};
     if (text.source == kEndsJoint)
-        return {QT_TRANSLATE_NOOP("text", "Both majorities hold the joint configuration, so %1 appends the new one."),
-                text.arguments};
+        return text;
     if (step.kind == Kind::leader) {
         // The victory can follow a timeout by hand, or the old leader's stepping down.
         shortenVictory(text);
@@ -100,7 +130,7 @@ Text shortestTextOf(const StoryStep& step) {
     if (step.kind == Kind::stepsDown || !stepDownOf(step).empty())
         return text;
     const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
-    if (step.kind != Kind::action && text.source != kChangeCommitted && !isSending)
+    if (step.kind != Kind::action && !isSending)
         return {};
     // The logs show these entries, so they need a word.
     for (const Text& each : step.text.next) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/simulation/Cluster.h"
 #include "raftcore/story/StoryStep.h"
 
 // What a folded step says, and fewer words for it where time or room is short.
@@ -16,13 +17,16 @@ Text firstSentenceOf(Text text);
 /// A step's text without the asides that the picture shows anyway.
 Text briefTextOf(const StoryStep& step);
 
-/// The outcome of an election without the timeout that has led to it. A video tells that at its own moment.
-Text withoutTimeout(const StoryStep& step);
+/// The step in the words of a video. That tells a timeout at its own moment, and has two sentences for a command and
+/// its commit. It names no term that goes on rising under the text.
+StoryStep forVideo(StoryStep step);
 
 /// Whether the first sentence of a folded step says that commands are sent and committed.
 bool tellsSendingAndCommit(const StoryStep& step);
-/// The first half of that sentence, for the time while the commands travel.
+/// That a client sends a step's commands, if some travel before its moment. Empty for other steps.
 Text sendingOf(const StoryStep& step);
+/// Who makes a commit possible, if none of them could be spared. Empty for other steps.
+Text majorityOf(const StoryStep& step, const Cluster& then);
 /// The first sentence of a step that begins with a leader's stepping down, and goes on. Empty for other steps.
 Text stepDownOf(const StoryStep& step);
 /// The fewest words for a step that changes the picture for good, such as an action, a commit or a new leader. Empty

@@ -3,6 +3,7 @@
 
 #include "raftcore/explain/Majorities.h"
 #include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/StepTexts.h"
 
@@ -50,6 +51,13 @@ static Text titleOfAction(const Action& action) {
         return QT_TRANSLATE_NOOP("text", "When messages get through in one direction only");
     if (const auto* timing = action.as<action::SetTiming>(); timing && timing->latency && timing->to != 0)
         return QT_TRANSLATE_NOOP("text", "When one link has a different latency");
+    if (const auto* timing = action.as<action::SetTiming>(); timing && (timing->latency || timing->electionTimeout))
+        return QT_TRANSLATE_NOOP("text", "What timing does to Raft");
+    if (const auto* options = action.as<action::SetOptions>(); options && options->noOp == true)
+        return QT_TRANSLATE_NOOP("text", "A new leader begins with an empty entry");
+    if (const auto* block = action.as<action::Block>();
+        block && block->blockade.message == MessageKind::requestVoteReply)
+        return QT_TRANSLATE_NOOP("text", "When votes get lost");
     if (action.is<action::Clock>())
         return QT_TRANSLATE_NOOP("text", "When a server's clock is wrong");
     if (action.is<action::Delay>())
@@ -117,15 +125,23 @@ struct Search {
 
 /// For a run in which the first leader stays.
 static Text titleOfOneTerm(const Search& run) {
+    if (run.says(story::kHeldUnheard))
+        return QT_TRANSLATE_NOOP("text", "A leader that hears no answers cannot commit");
     if (run.has(StoryKind::stuck))
         return QT_TRANSLATE_NOOP("text", "No commit without a majority");
     if (run.has(StoryKind::noMajority))
         return QT_TRANSLATE_NOOP("text", "No election without a majority");
     if (run.follows(run.saying(story::kIsDropped), StoryKind::committed))
         return QT_TRANSLATE_NOOP("text", "A lost message does not stop a commit");
-    if (run.has(StoryKind::caughtUp))
-        return QT_TRANSLATE_NOOP("text", "A follower falls behind, and catches up");
-    if (run.follows(run.saying(story::kCrashes), StoryKind::committed))
+    if (const auto first = run.first(StoryKind::caughtUp); first != run.steps.end()) {
+        const auto isOther = [&first](const StoryStep& each) {
+            return each.kind == StoryKind::caughtUp && each.servers.front() != first->servers.front();
+        };
+        return std::any_of(first, run.steps.end(), isOther)
+                   ? QT_TRANSLATE_NOOP("text", "Followers fall behind, and catch up")
+                   : QT_TRANSLATE_NOOP("text", "A follower falls behind, and catches up");
+    }
+    if (run.next(run.saying(story::kCrashes), StoryKind::committed) < run.saying(story::kRestarts))
         return QT_TRANSLATE_NOOP("text", "A majority is enough to commit");
     return {};
 }
@@ -147,8 +163,14 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
     if (run.has(StoryKind::violation))
         return {QT_TRANSLATE_NOOP("text", "A run that breaks %1"),
                 {run.first(StoryKind::violation)->text.arguments.front()}};
+    if (run.follows(run.saying(story::kAsksThoughRemoved), StoryKind::stepsDown))
+        return QT_TRANSLATE_NOOP("text", "A removed server disturbs the cluster");
     if (run.has(StoryKind::configuration))
         return QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster");
+    if (run.says(story::kJoinsAsLearner) || run.says(story::kJoinAsLearners))
+        return QT_TRANSLATE_NOOP("text", "A learner gets the log, but does not count");
+    if (const auto refusal = run.saying(story::kHasVoted); refusal != run.steps.end() && !refusal->text.next.empty())
+        return QT_TRANSLATE_NOOP("text", "A vote survives a crash");
     if (run.says(story::kTransfers))
         return QT_TRANSLATE_NOOP("text", "A leader hands over to another server");
     if (Text title = titleOfActions(actions); !title.empty())
@@ -191,6 +213,8 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
         return QT_TRANSLATE_NOOP("text", "A server with an old log is refused a vote");
     if (isAboutVotes && run.says(story::kVotesSplit))
         return QT_TRANSLATE_NOOP("text", "A split vote");
+    if (isAboutVotes && run.says(story::kHasVoted))
+        return QT_TRANSLATE_NOOP("text", "Each server has one vote in each term");
     const auto nextLeader = run.next(fault, StoryKind::leader);
     const auto noMajority = run.first(StoryKind::noMajority);
     // After a crash, one read at the end only shows what has survived.

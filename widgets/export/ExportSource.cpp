@@ -337,7 +337,7 @@ scene::SheetLook ExportSource::videoLook(const scene::VideoScript& video, const 
     for (const scene::ScriptEnding& ending : video.endings)
         all.addStretch(ending.branch, ending.from, ending.to);
     for (const scene::SheetText& text : video.texts)
-        all.addCaption(text.main, text.below);
+        all.addText(text.onSlide());
     const scene::SlideNeeds& needs = video.needs ? *video.needs : all.needs();
     scene::SheetLook plain = look(pixels, usual);
     plain.options.room = needs.room;
@@ -355,12 +355,12 @@ scene::Sheet ExportSource::slide(const raft::Moment& moment, const scene::SheetL
     return maker_.sheet(look, words, stillState(moment));
 }
 
-scene::Sheet ExportSource::movingSlide(raft::BranchId branch, const scene::VideoFrame& frame,
+scene::Sheet ExportSource::movingSlide(raft::BranchId branch, const scene::VideoScript& clip, std::size_t frame,
                                        const scene::SheetLook& look, const std::string& title, scene::SlideText text) {
-    goToFrame(branch, frame);
+    goToFrame(branch, clip.frames[frame]);
     scene::SheetWords words{title, {}, {}, {}};
     words.slide = std::move(text);
-    return maker_.sheet(look, words, {true});
+    return maker_.sheet(look, words, {.isPlaying = true, .hidden = clip.hidden.empty() ? nullptr : &clip.hidden});
 }
 
 void ExportSource::goToFrame(raft::BranchId branch, const scene::VideoFrame& frame) {
@@ -508,10 +508,10 @@ scene::Sheet ExportSource::frame(const scene::VideoScript& video, std::size_t nu
         true, {}, other ? stretch(std::min(video.from, other->from), other->to) : stretch(video.from, video.to)};
     state.hidden = other ? &other->hidden : &video.hidden;
     state.isSettled = shown.isSettled;
+    state.key = &video.samples;
     // Messages that stop in mid-air would seem to belong to the outcome.
-    const ExportedStep* step = stepAt(momentOf(video, number));
-    state.hidesMessages =
-        step && step->isOfStory && !video.steps.empty() && shown.text == video.texts.size() && shown.isSettled;
+    const ExportedStep* last = video.steps.empty() ? nullptr : stepAt(moment(video.steps.back().events));
+    state.hidesMessages = last && last->isOfStory && shown.ending == 0 && shown.events == video.to && shown.isSettled;
     scene::SheetLook own = look;
     if (shown.text > 0 && shown.text <= video.views.size())
         own.options.lesson = video.views[shown.text - 1];

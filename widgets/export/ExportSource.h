@@ -39,13 +39,7 @@ struct ExportedStep {
     bool isOfStory = false;
     /// Whether it is the turning point.
     bool isTurn = false;
-    /// Where there is no time for all steps, the one with the lowest number goes first; 0 for those that always stay.
-    std::size_t rank = 0;
-    /// As in `scene::ScriptStep`.
-    std::string sending{};
-    std::string brief{};
-    std::string shortest{};
-    std::string stepDown{};
+    scene::StepParts parts{};
     /// Whether it only says how things stand, and so is about no message.
     bool isStanding = false;
 
@@ -103,7 +97,7 @@ public:
     [[nodiscard]] scene::Sheet slide(const raft::Moment& moment, const scene::SheetLook& look, const std::string& title,
                                      scene::SlideText text);
     /// The same for a frame on the way to a slide.
-    [[nodiscard]] scene::Sheet movingSlide(raft::BranchId branch, const scene::VideoFrame& frame,
+    [[nodiscard]] scene::Sheet movingSlide(raft::BranchId branch, const scene::VideoScript& clip, std::size_t frame,
                                            const scene::SheetLook& look, const std::string& title,
                                            scene::SlideText text);
     /// The sheet after this many events, for a still picture.

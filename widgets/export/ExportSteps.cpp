@@ -39,9 +39,13 @@ raft::EventIndex turningPointOf(const Story& story, const raft::Timeline& timeli
     std::vector<raft::EventIndex> moments;
     std::vector<raft::EventIndex> routine;
     // What comes before the first action only sets the scene.
-    auto first = std::ranges::find(story, raft::StoryKind::action, &raft::StoryStep::kind);
-    if (std::none_of(first, story.end(), std::mem_fn(&raft::StoryStep::isOutcome)))
+    auto first = std::ranges::find_if(story, [](const raft::StoryStep& each) {
+        return each.kind == Kind::action || each.text.source == raft::story::kTimerRunsOut;
+    });
+    if (first == story.end())
         first = story.begin();
+    else if (std::none_of(first, story.end(), std::mem_fn(&raft::StoryStep::isOutcome)))
+        return first->event;
     for (auto step = first; step != story.end(); ++step) {
         const bool isRoutine =
             step->kind == Kind::committed || step->kind == Kind::caughtUp || step->kind == Kind::detail;
@@ -133,11 +137,15 @@ void addMentions(const Missing& missing, const raft::StoryStep& step, ExportedSt
 
 /// A video has time for a few words at the step's own moment.
 void proposeInPassing(const raft::StoryStep& step, const raft::StoryStep& next, ExportedStep& listed) {
-    listed.text = listed.brief = listed.shortest = pictureWords().say(raft::mentionOf(step, next, false));
-    listed.sending.clear();
-    listed.stepDown.clear();
+    if (listed.isCaption)
+        return;
+    listed.text = pictureWords().say(raft::mentionOf(step, next, false));
+    listed.parts = {.rank = 1, .isRoutine = true, .shortest = listed.text};
     listed.isProposed = true;
-    listed.rank = 1;
+}
+
+ExportedStep& listingOf(const raft::StoryStep& step, raft::BranchId branch, ExportedSteps& steps) {
+    return *std::ranges::find(steps, raft::Moment{branch, step.event + 1, 0}, &ExportedStep::moment);
 }
 
 /// Actions and new leaders must not vanish between two pictures. So those that had no room are named, unless the author
@@ -145,16 +153,20 @@ void proposeInPassing(const raft::StoryStep& step, const raft::StoryStep& next, 
 void addMissingSteps(ExportSource& source, raft::BranchId branch, const Story& story, StepsFor use,
                      ExportedSteps& steps) {
     using Kind = raft::StoryKind;
-    const auto listingOf = [&](const raft::StoryStep& step) -> ExportedStep& {
-        return *std::ranges::find(steps, raft::Moment{branch, step.event + 1, 0}, &ExportedStep::moment);
-    };
     Missing missing;
     bool hasBegun = false;
     bool hasPicture = false;
     for (const raft::StoryStep& step : story) {
-        ExportedStep& listed = listingOf(step);
+        ExportedStep& listed = listingOf(step, branch, steps);
         // The proposal for a video is made without the author's ticks.
         const std::optional<bool> tick = use == StepsFor::video ? std::nullopt : source.tickAt(listed.moment);
+        // What an unticked picture would have mentioned gets its place.
+        if (tick == false && listed.isProposed && !missing.empty()) {
+            const raft::StoryStep& heir = *missing.back();
+            missing.pop_back();
+            listingOf(heir, branch, steps).isProposed = true;
+            addMentions(worthNaming(std::exchange(missing, {}), heir), heir, listingOf(heir, branch, steps));
+        }
         if (!tick.value_or(listed.isProposed)) {
             const bool isKept = raft::commandDuring(story, static_cast<std::size_t>(&step - story.data())) ||
                                 !raft::shortestTextOf(step).empty() ||
@@ -175,12 +187,12 @@ void addMissingSteps(ExportSource& source, raft::BranchId branch, const Story& s
         if (const raft::StoryStep& first = story.front();
             !std::exchange(hasPicture, true) && use == StepsFor::figure && first.kind == Kind::leader &&
             &first != &step && step.text.source == raft::story::kCrashes &&
-            step.servers.front() == first.servers.front() && !source.tickAt(listingOf(first).moment))
+            step.servers.front() == first.servers.front() && !source.tickAt(listingOf(first, branch, steps).moment))
             missing.insert(missing.begin(), &first);
         missing = worthNaming(missing, step);
         if (use == StepsFor::video) {
             for (const raft::StoryStep* each : missing)
-                proposeInPassing(*each, step, listingOf(*each));
+                proposeInPassing(*each, step, listingOf(*each, branch, steps));
         } else {
             addMentions(missing, step, listed);
         }
@@ -189,13 +201,36 @@ void addMissingSteps(ExportSource& source, raft::BranchId branch, const Story& s
     }
 }
 
+/// If a video is short of time, the outcome is a better end than how things stand after it.
+void letOutcomeEnd(const Story& story, raft::BranchId branch, ExportedSteps& steps) {
+    if (!endsTwice(story, {}))
+        return;
+    ExportedStep& outcome = listingOf(story[story.size() - 2], branch, steps);
+    if (!outcome.isProposed)
+        return;
+    outcome.parts.rank = outcome.parts.rank == 0 ? 0 : story.size();
+    outcome.parts.isRoutine = false;
+    outcome.parts.shortest = outcome.parts.brief.empty() ? outcome.parts.shortest : outcome.parts.brief;
+    scene::StepParts& standing = listingOf(story.back(), branch, steps).parts;
+    standing.isRoutine = true;
+    standing.shortest.clear();
+}
+
+scene::StepParts partsOf(const raft::StoryStep& step) {
+    const scene::Words& words = pictureWords();
+    scene::StepParts parts{.sending = words.say(raft::sendingOf(step)),
+                           .stepDown = words.say(raft::stepDownOf(raft::forVideo(step))),
+                           .brief = words.say(raft::briefTextOf(raft::forVideo(step))),
+                           .shortest = words.say(raft::shortestTextOf(step))};
+    // That a command is sent is not the news then.
+    if (step.kind == raft::StoryKind::stuck && !parts.shortest.empty())
+        parts.shortest = parts.brief;
+    return parts;
+}
+
 /// Adds the steps of a branch's story to its captions. A caption replaces the text of the step at its moment.
 void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor use, ExportedSteps& steps) {
     const bool proposes = steps.empty() || source.mixesStory();
-    if (use == StepsFor::video) {
-        for (raft::StoryStep& step : story)
-            step.text = raft::withoutTimeout(step);
-    }
     const raft::EventIndex turn = turningPointOf(story, source.timeline(), branch);
     std::set<raft::EventIndex> kept{turn};
     raft::shorten(story, kMostListed, kept);
@@ -229,30 +264,37 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     }
     for (const std::size_t position : raft::orderOfLeavingOut(proposed, kept))
         ranks.emplace(proposed[position].event, ranks.size() + 1);
+    const std::set<raft::EventIndex> needed = raft::beyondRoutine(proposed, kept);
     for (const raft::StoryStep& step : story) {
         const raft::Moment moment{branch, step.event + 1, 0};
         auto listed = std::ranges::find(steps, moment, &ExportedStep::moment);
         if (listed == steps.end()) {
-            listed = steps.insert(listed, {moment, pictureWords().say(step.text)});
+            raft::Text text = use == StepsFor::video ? raft::forVideo(step).text : step.text;
+            raft::addSentences(text,
+                               raft::majorityOf(step, source.timeline().history(branch).stateAfter(moment.events)));
+            listed = steps.insert(listed, {moment, pictureWords().say(text)});
             listed->isProposed = proposes && ranks.contains(step.event);
-            listed->rank = listed->isProposed ? ranks[step.event] : 0;
-            listed->brief = pictureWords().say(raft::briefTextOf(step));
-            listed->stepDown = pictureWords().say(raft::stepDownOf(step));
-            // The election that a run begins with only sets the scene.
-            if (&step != &story.front() || step.kind == raft::StoryKind::action)
-                listed->shortest = pictureWords().say(raft::shortestTextOf(step));
+            scene::StepParts& parts = listed->parts = partsOf(step);
+            parts.rank = listed->isProposed ? ranks[step.event] : 0;
+            parts.isRoutine = !needed.contains(step.event);
+            // A first election or commit only sets the scene, and the title can say how it has ended.
+            if ((&step == &story.front() && step.kind == raft::StoryKind::leader) ||
+                (parts.isRoutine && step.kind == raft::StoryKind::committed && step.event == proposed.front().event))
+                parts.shortest.clear();
             // The outcome stays longest, and whole.
             if (listed->isProposed && step.event == proposed.back().event)
-                listed->shortest = listed->brief;
+                parts.shortest = parts.brief;
+        } else if (proposes) {
+            listed->parts = partsOf(step);
         }
         listed->isStanding = step.kind == raft::StoryKind::standing && !listed->isCaption;
         listed->isOfStory = proposes || !listed->isCaption;
-        if (listed->isOfStory && raft::tellsSendingAndCommit(step))
-            listed->sending = listed->isCaption ? listed->text : pictureWords().say(raft::sendingOf(step));
         listed->isTurn = proposes && step.event == turn;
     }
     if (proposes)
         addMissingSteps(source, branch, story, use, steps);
+    if (use == StepsFor::video)
+        letOutcomeEnd(story, branch, steps);
     std::ranges::stable_sort(steps, {}, [](const ExportedStep& each) { return each.moment.events; });
 }
 

@@ -118,34 +118,51 @@ static std::size_t arrangePanels(scene::SheetLook& look, ExportSource& source, c
     return columns;
 }
 
+/// Each text, with the thing that it belongs to.
+static std::vector<std::pair<scene::Id, std::string>> textsOn(const scene::Sheet& panel) {
+    std::vector<std::pair<scene::Id, std::string>> texts;
+    for (const scene::PlacedPicture& part : panel.parts) {
+        for (const scene::Layer& layer : part.picture.layers) {
+            for (const scene::Primitive& each : layer.primitives) {
+                if (const auto* text = std::get_if<scene::Text>(&each.shape); text && !text->text.empty())
+                    texts.emplace_back(each.id, text->text);
+            }
+        }
+    }
+    return texts;
+}
+
 /// Adds the commands of which this panel shows only the value, by what it shows of them: "=40" for "leases=40".
 static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& cluster,
                              std::map<std::string, std::set<std::string>>& commands) {
     std::set<std::string> shown;
-    for (const scene::PlacedPicture& part : panel.parts) {
-        for (const scene::Layer& layer : part.picture.layers) {
-            for (const scene::Primitive& each : layer.primitives) {
-                if (const auto* text = std::get_if<scene::Text>(&each.shape); text && text->text.starts_with('='))
-                    shown.insert(text->text);
-            }
-        }
-    }
+    for (const auto& [id, text] : textsOn(panel))
+        shown.insert(text);
     for (const raft::Host& host : cluster.hosts()) {
         const raft::Log& log = host.server.state().persistent.log;
-        for (raft::Index index = log.lastIndex(); !shown.empty() && log.has(index); --index) {
+        for (raft::Index index = log.lastIndex(); log.has(index); --index) {
             const std::string command = scene::shortCommand(log.at(index));
             if (const std::string value = command.substr(std::min(command.find('='), command.size()));
-                shown.contains(value))
+                !value.empty() && shown.contains(value))
                 commands[value].insert(command);
         }
     }
 }
 
-static bool cutsCommands(ExportSource& source, const ExportedStep& step, const scene::SheetLook& look) {
-    std::map<std::string, std::set<std::string>> commands;
+/// Whether an entry has no room for its command, or for the name of its configuration.
+static bool cutsEntries(ExportSource& source, const ExportedStep& step, const scene::SheetLook& look) {
     const scene::Sheet panel = source.picture(step.moment, look, true);
-    addShortCommands(panel, source.timeline().present(), commands);
-    return !commands.empty();
+    std::map<scene::Id, int> texts;
+    for (const auto& [id, text] : textsOn(panel))
+        texts[id] += text.starts_with('=') ? 0 : 1;
+    return std::ranges::any_of(texts, [&source](const auto& each) {
+        const raft::Host* host = source.timeline().present().findHost(each.first.server);
+        if (!host || each.first.subject != scene::Subject::entry || each.second > 1)
+            return false;
+        const raft::Log& log = host->server.state().persistent.log;
+        return log.has(each.first.number) &&
+               (!log.at(each.first.number).command() || log.at(each.first.number).command()->isNamed());
+    });
 }
 
 /// A note below a figure explains at most this many entries.
@@ -219,7 +236,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kLetters)}});
     scene::SheetLook look = layout.look;
     std::size_t columns = arrangePanels(look, source, settings, *moments, 0);
-    if (std::ranges::any_of(*moments, [&](const ExportedStep& each) { return cutsCommands(source, each, look); })) {
+    if (std::ranges::any_of(*moments, [&](const ExportedStep& each) { return cutsEntries(source, each, look); })) {
         look = layout.look;
         columns = arrangePanels(look, source, settings, *moments, kWideLog);
     }

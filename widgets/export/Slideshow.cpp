@@ -116,7 +116,8 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
                   .moment = moment,
                   .from = source.from(),
                   .caption = caption,
-                  .captionOnWay = caption});
+                  .captionOnWay = caption,
+                  .isOfStory = step.isOfStory});
         // A clip would wait under the action's text, and show the action only in its last frame.
         if (step.isOfStory && source.timeline().history(moment.branch).actionAt(moment.events - 1))
             slides_.back().from = moment.events;
@@ -213,10 +214,15 @@ Film Slideshow::clip(std::size_t position, int rate) const {
         const auto look = std::make_shared<scene::SheetLook>(slide.run->look);
         look->options.lesson = slide.view;
         look->options.lesson.pointedAt.clear();
-        for (const scene::VideoFrame& frame : framesOnWay(*slide.run->source, slide.from, slide.moment, rate)) {
-            film.push_back({[&slide, look, frame] {
+        ExportSource& source = *slide.run->source;
+        source.go({slide.moment.branch, slide.from, 0});
+        const auto way = std::make_shared<const scene::VideoScript>(
+            slide.isOfStory ? scene::clipOfStep(source.timeline(), slide.from, slide.moment.events, rate)
+                            : scene::VideoScript{framesOnWay(source, slide.from, slide.moment, rate)});
+        for (std::size_t frame = 0; frame < way->frames.size(); ++frame) {
+            film.push_back({[&slide, &source, look, way, frame] {
                 return IllustratedSheet{
-                    slide.run->source->movingSlide(slide.moment.branch, frame, *look, slide.title, slide.captionOnWay)};
+                    source.movingSlide(slide.moment.branch, *way, frame, *look, slide.title, slide.captionOnWay)};
             }});
         }
         if (goesBack)

@@ -36,6 +36,8 @@ struct Slide {
     /// While the run plays to it.
     scene::SlideText captionOnWay{};
     scene::LessonView view{};
+    /// Whether it is a step of the story. Its clip then shows only what leads to it.
+    bool isOfStory = false;
 
     [[nodiscard]] bool moves() const { return from < moment.events; }
 };

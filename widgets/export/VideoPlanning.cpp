@@ -72,17 +72,22 @@ void addOpening(ExportSource& source, int rate, scene::VideoScript& video) {
     video.frames.insert(video.frames.begin(), framesIn(scene::readingTime(source.title()), rate), frame);
 }
 
+bool hasOnlyCaptions(const ExportSource& source) {
+    const auto isHere = [&source](const ExportedStep& each) { return each.moment.branch == source.moment(0).branch; };
+    return !source.mixesStory() && std::ranges::any_of(source.ownCaptions(), isHere);
+}
+
+scene::ScriptStep scriptStepOf(const ExportedStep& step) {
+    return {step.moment.events, {step.text}, step.parts, step.isCaption};
+}
+
 /// The plan of the video that the program proposes: it has not heard of the author's ticks.
 scene::ScriptPlan proposedPlan(ExportSource& source, const ExportSettings& settings, const ExportedSteps& steps) {
     const raft::BranchId branch = source.moment(0).branch;
     scene::ScriptPlan plan;
-    const auto isHere = [branch](const ExportedStep& each) { return each.moment.branch == branch; };
-    const bool hasOnlyCaptions = !source.mixesStory() && std::ranges::any_of(source.ownCaptions(), isHere);
-    plan.adds = hasOnlyCaptions ? scene::ScriptAdds::whatCaptionsOmit : scene::ScriptAdds::opening;
     for (const ExportedStep& step : steps) {
-        if (!hasOnlyCaptions && isHere(step) && step.isProposed && !step.text.empty())
-            plan.steps.push_back(
-                {step.moment.events, {step.text}, step.rank, step.sending, step.brief, step.shortest, step.stepDown});
+        if (step.moment.branch == branch && step.isProposed && !step.text.empty())
+            plan.steps.push_back(scriptStepOf(step));
     }
     plan.from = source.from();
     plan.to = source.to();
@@ -91,12 +96,18 @@ scene::ScriptPlan proposedPlan(ExportSource& source, const ExportSettings& setti
     plan.opensThere = settings.preview.has_value();
     plan.title = source.title();
     plan.speed = settings.speed;
-    plan.namesAll = hasOnlyCaptions && !settings.videoContent;
+    plan.namesAll = hasOnlyCaptions(source) && !settings.videoContent;
     if (settings.length)
         plan.shortest = plan.longest = *settings.length;
-    else if (!hasOnlyCaptions && !settings.videoContent)
+    else if (!hasOnlyCaptions(source) && !settings.videoContent)
         plan.longest *= sizeOfScene(source, branch);
     return plan;
+}
+
+scene::VideoScript proposedScript(ExportSource& source, const scene::ScriptPlan& plan,
+                                  const std::function<bool()>& goesOn) {
+    const auto make = hasOnlyCaptions(source) ? scene::scriptOfCaptions : scene::scriptOfSteps;
+    return make(source.timeline(), plan, pictureWords(), goesOn);
 }
 
 /// Proposes in the list just what a video tells.
@@ -113,7 +124,7 @@ void proposeTold(ExportSource& source, const std::vector<scene::ScriptStep>& tol
             listed = steps.insert(listed, {.moment = moment, .text = {}, .tick = source.tickAt(moment)});
         listed->isProposed = true;
         if (!listed->isCaption)
-            listed->text = each.text.main;
+            listed->text = each.text.whole();
     }
 }
 
@@ -126,25 +137,30 @@ raft::Expected<scene::VideoScript> tickedScript(ExportSource& source, const Expo
     const auto goesOn = [&] { return progress(0); };
     scene::ScriptPlan plan = proposedPlan(source, settings, *steps);
     plan.rate = rate;
-    scene::VideoScript proposed = scene::scriptOf(source.timeline(), plan, pictureWords(), goesOn);
+    scene::VideoScript proposed = proposedScript(source, plan, goesOn);
     proposeTold(source, proposed.steps, *steps);
     if (std::ranges::all_of(*steps, [](const ExportedStep& each) { return each.isShown() == each.isProposed; }))
         return proposed;
-    plan.adds = scene::ScriptAdds::nothing;
-    plan.steps.clear();
+    plan.addsOpening = false;
+    // The list now has the words on the way to a step, too.
+    const std::vector<scene::ScriptStep> first = std::exchange(plan.steps, {});
     for (const ExportedStep& step : *steps) {
         if (step.moment != source.moment(step.moment.events) || step.text.empty())
             continue;
         const auto told = std::ranges::find(proposed.steps, step.moment.events, &scene::ScriptStep::events);
-        const bool isPlayed = told == proposed.steps.end() || told->isPlayed;
-        if (step.isShown())
-            plan.steps.push_back({step.moment.events, {step.text}, 0, step.sending, {}, {}, step.stepDown, isPlayed});
-        else if (step.isProposed && step.isOfStory)
+        if (step.isShown()) {
+            scene::ScriptStep& shown = plan.steps.emplace_back(scriptStepOf(step));
+            const auto planned = std::ranges::find(first, shown.events, &scene::ScriptStep::events);
+            shown.text = planned == first.end() ? shown.text : planned->text;
+            shown.cuts = told == proposed.steps.end() ? shown.cuts : told->cuts;
+            shown.parts.rank = 0;
+        } else if (step.isProposed && step.isOfStory) {
             plan.unticked.push_back(step.moment.events);
+        }
     }
     if (plan.steps.empty())
         return noStepIsTicked();
-    return scene::scriptOf(source.timeline(), plan, pictureWords(), goesOn);
+    return scene::scriptOfSteps(source.timeline(), plan, pictureWords(), goesOn);
 }
 
 raft::Expected<scene::VideoScript> scriptOfStory(ExportSource& source, const ExportSettings& settings, int rate,
@@ -278,9 +294,10 @@ static raft::Expected<ExportedSteps> stepsAsTold(ExportSource& source, const Exp
     scene::ScriptPlan plan = proposedPlan(source, settings, *steps);
     plan.rate = 1;
     for (scene::ScriptStep& step : plan.steps)
-        step = hasAllTime ? scene::ScriptStep{step.events, step.text} : step;
+        step =
+            hasAllTime ? scene::ScriptStep{.events = step.events, .text = step.text, .cuts = {scene::Cut::way}} : step;
     const auto goesOn = [&] { return progress(0); };
-    proposeTold(source, scene::scriptOf(source.timeline(), plan, pictureWords(), goesOn).steps, *steps);
+    proposeTold(source, proposedScript(source, plan, goesOn).steps, *steps);
     if (!goesOn())
         return cancelled();
     return steps;

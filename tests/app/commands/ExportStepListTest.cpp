@@ -65,7 +65,8 @@ protected:
         for (const scene::Layer& layer :
              dialog_->findChild<ExportPreview*>()->sheet().find(scene::Part::sentence)->picture.layers) {
             for (const scene::Primitive& each : layer.primitives) {
-                if (const auto* text = std::get_if<scene::Text>(&each.shape))
+                if (const auto* text = std::get_if<scene::Text>(&each.shape);
+                    text && each.id.subject == scene::Subject::sentence)
                     lines += QString::fromStdString(text->text);
             }
         }

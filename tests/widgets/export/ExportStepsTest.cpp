@@ -199,7 +199,7 @@ TEST_F(StepsOfExports, AnElectionAndACommandMoveUnderTheirOwnTexts) {
     EXPECT_EQ(duringElection, std::set<std::string>{"S" + leader + " times out, and asks for votes."});
     EXPECT_EQ(duringCommand, std::set<std::string>{"A client sends x=3 to S" + leader + "."})
         << "it is not committed yet";
-    EXPECT_FALSE(has(textsOfGif(), "asks for votes")) << "it is no step of the list";
+    EXPECT_TRUE(has(textsOfGif(), "asks for votes. S" + leader + " wins")) << "one step of the list has both texts";
 }
 
 TEST_F(StepsOfExports, ALeaderStepsDownUnderAText) {

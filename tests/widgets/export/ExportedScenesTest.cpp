@@ -109,11 +109,15 @@ TEST_F(StepsOfExports, ARewordedFirstStepStaysWhileItsCommandTravels) {
                              .value();
     open(run);
     const raft::EventIndex commit = stepWith("x=1").moment.events;
-    const scene::ScriptPlan plan{.to = commit, .title = "T", .steps = {{commit, {"Mine"}, 0, "Mine"}}, .adds = {}};
-    source_->timeline().editor().setBookmark({raft::kMainBranch, commit, "Mine"});
+    run.bookmarks = {{"main", commit, "Mine"}};
+    open(raft::withStory(run, {true}));
 
-    const scene::VideoScript video = scene::scriptOf(source_->timeline(), plan, pictureWords());
+    const scene::VideoScript video = gif();
 
+    const auto isOnWay = [](const raft::Cluster& then) {
+        return then.server(3).persistent.log.has(1) && !then.committed().has(1);
+    };
+    EXPECT_EQ(textsWhile(isOnWay), std::set<std::string>{"Mine"});
     EXPECT_LT(video.from, commit);
     EXPECT_EQ(std::ranges::count(video.frames, true, &scene::VideoFrame::isSilent), 0);
 }
@@ -281,10 +285,8 @@ TEST_F(StepsOfExports, TheEndOfAJointPhaseIsToldOnce) {
             {"at": 200, "do": "removeServer", "server": 2}], "ends": {"main": 80}})")
              .value());
 
-    const auto isEnd = [](const scene::SheetText& each) {
-        return each.main.ends_with("appends the new one.") || has({each.main}, "ends the joint");
-    };
-    EXPECT_TRUE(has(texts(), "S3 ends the joint"));
+    const auto isEnd = [](const scene::SheetText& each) { return has({each.main}, "appends the new one."); };
+    EXPECT_TRUE(has(texts(), "Both majorities hold the joint configuration"));
     EXPECT_FALSE(has(texts(), "S2 is stopped")) << "it is removed";
     EXPECT_EQ(std::ranges::count_if(gif().texts, isEnd), 1);
 
@@ -488,7 +490,7 @@ TEST_F(StepsOfExports, NoTextOfAVideoBeginsWithAPronoun) {
     for (std::uint32_t seed = 1; seed <= tests::runsHere(200); ++seed) {
         open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
         for (const scene::VideoScript video = gif(); const scene::SheetText& text : video.texts)
-            EXPECT_FALSE(text.main.starts_with("It ")) << "seed " << seed << ": " << text.main;
+            EXPECT_FALSE(text.whole().starts_with("It ")) << "seed " << seed << ": " << text.main;
     }
 }
 

@@ -42,7 +42,7 @@ protected:
     Texts textsOfGif() {
         Texts all;
         for (const scene::ScriptStep& step : gif().steps)
-            all.push_back(step.text.main);
+            all.push_back(step.text.whole());
         return all;
     }
     /// The texts of the GIF's frames in which the cluster is like this.

@@ -5,7 +5,15 @@ namespace scene {
 
 Details detailsIn(std::string_view text) {
     const auto has = [text](std::string_view word) { return text.find(word) != std::string_view::npos; };
-    const bool votes = has("vote") || has("Vote") || has("Stimme") || has("gestimmt") || has("票");
+    // Who the voters are has nothing to do with whom they have voted for.
+    const auto hasApartFrom = [text](std::string_view word, std::string_view ending) {
+        std::size_t at = text.find(word);
+        while (at != std::string_view::npos && text.substr(at + word.size()).starts_with(ending))
+            at = text.find(word, at + 1);
+        return at != std::string_view::npos;
+    };
+    const bool votes = hasApartFrom("vote", "r") || hasApartFrom("Vote", "r") || has("Stimme") || has("gestimmt") ||
+                       hasApartFrom("票", "成员");
     return {has("nextIndex"), has("matchIndex"), has("commitIndex"), votes};
 }
 

@@ -258,9 +258,10 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     arrows.push_back({*last.message, last.loss != raft::LossReason::none});
     addEarlierDrops(last, book_, arrows);
     addEarlierDeletions(last, history, book_, arrows);
-    // A request that changes nothing is told for its refusal, which would lie on the same line.
+    // A refusal or a lost answer is the news, and would lie on the same line as its request.
     for (const raft::InFlight& answer : last.sent) {
-        if (answer.message->isDenial() && (last.record.marks & raft::mark::kStepDown) == 0)
+        const bool isLost = answer.message->isReply() && answer.fate != raft::LossReason::none;
+        if ((answer.message->isDenial() || isLost) && (last.record.marks & raft::mark::kStepDown) == 0)
             arrows.back() = arrowUnderWay(answer, cluster);
     }
     // The reply that completes a majority stands for all that belong to it.
@@ -286,6 +287,17 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     return arrows;
 }
 
+/// Whether a message arrives in the known future of the run.
+static bool arrivesLater(const raft::InFlight& flight, raft::EventIndex now, const raft::BranchHistory& history) {
+    for (raft::EventIndex event = now; event < std::min(history.known(), now + kFarthest); ++event) {
+        const raft::EventRecord record = history.record(event);
+        if (record.kind == raft::EventKind::deliver && record.cause == flight.cause &&
+            record.server == flight.message->to)
+            return true;
+    }
+    return false;
+}
+
 void FrameMaker::addArrows(Frame& frame, Arrows which) const {
     std::vector<FigureArrow> wanted;
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
@@ -300,6 +312,11 @@ void FrameMaker::addArrows(Frame& frame, Arrows which) const {
     // An author blocks messages only to set up what the caption describes.
     std::erase_if(wanted, [which](const FigureArrow& each) {
         return which == Arrows::withoutHeartbeats && each.isLost && each.message.fate != raft::LossReason::cut;
+    });
+    // Its receiver is back in time, or the link heals. So neither a cross nor an arrow would be true.
+    std::erase_if(wanted, [&](const FigureArrow& each) {
+        return which == Arrows::ofLastEvent && each.isLost &&
+               arrivesLater(each.message, frame.cluster.eventCount(), timeline_.history());
     });
     std::set<std::pair<raft::ServerId, raft::ServerId>> ways;
     std::erase_if(wanted, [&ways](const FigureArrow& each) {

@@ -162,15 +162,18 @@ void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
             facts.messages.emplace_back(messageFact(arrow.message, arrow.message.since)).isLost = arrow.isLost;
         return;
     }
+    const auto isShown = [&frame](const raft::InFlight& flight) {
+        return !std::binary_search(frame.unseen.begin(), frame.unseen.end(), flight.id) &&
+               (!frame.options.hideHeartbeats || !isBeat(*flight.message));
+    };
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
-        const bool isUnseen = std::binary_search(frame.unseen.begin(), frame.unseen.end(), flight.id);
-        if (!isUnseen && (!frame.options.hideHeartbeats || !isBeat(*flight.message)))
+        if (isShown(flight))
             facts.messages.push_back(messageFact(flight, time));
     }
     for (const raft::Host& host : frame.cluster.hosts()) {
         std::uint32_t place = 0;
         for (const raft::InFlight& flight : host.inbox) {
-            if (frame.options.hideHeartbeats && isBeat(*flight.message))
+            if (!isShown(flight))
                 continue;
             facts.messages.push_back(messageFact(flight, time));
             facts.messages.back().part = 1;

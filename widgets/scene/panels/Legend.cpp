@@ -359,6 +359,7 @@ const std::vector<FigureItem> kFigureSamples{
     {&Samples::preCandidate, QT_TRANSLATE_NOOP("text", "pre-candidate")},
     {&Samples::stopped, QT_TRANSLATE_NOOP("text", "stopped")},
     {&Samples::paused, QT_TRANSLATE_NOOP("text", "paused"), 24},
+    {&Samples::learner, QT_TRANSLATE_NOOP("text", "learner: no vote, and no timer")},
     {&Samples::removed, QT_TRANSLATE_NOOP("text", "not a member"), 24},
     {&Samples::witness, QT_TRANSLATE_NOOP("text", "involved in the broken property"), 24},
     {Badge{BadgeKind::clock, "½"}, QT_TRANSLATE_NOOP("text", "speed of the clock"), 44},
@@ -577,6 +578,7 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const raft::Cluster
     if (id.subject == Subject::server && hasSmallDiscs) {
         addIf(server->health == Health::stopped, &Samples::stopped);
         addIf(server->health == Health::paused, &Samples::paused);
+        addIf(server->membership == Membership::learner, &Samples::learner);
         addIf(server->membership == Membership::removed, &Samples::removed);
         addIf(server->role == RoleFact::leader, &Samples::leader);
         addIf(server->role == RoleFact::candidate, &Samples::candidate);

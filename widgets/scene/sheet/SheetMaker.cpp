@@ -5,6 +5,7 @@
 #include "widgets/scene/panels/Sentence.h"
 #include "widgets/scene/sheet/SheetLogs.h"
 #include "widgets/scene/sheet/SheetParts.h"
+#include "widgets/scene/stage/MessageKey.h"
 #include "widgets/scene/words/Describe.h"
 #include "widgets/scene/words/ThingNames.h"
 
@@ -187,10 +188,18 @@ void SheetMaker::leaveOut(Frame& frame) const {
         return !flight.message->isClients() &&
                (state_.hidesMessages || state_.hidden->contains({flight.cause, flight.message->to}));
     };
-    for (const raft::InFlight& flight : frame.cluster.inFlight()) {
-        if (isHidden(flight))
+    // Messages pile up at a paused server, and all leave at once when it runs again. One for each link stands for them.
+    std::set<std::pair<raft::ServerId, raft::ServerId>> piles;
+    const auto consider = [&](const raft::InFlight& flight, bool waits) {
+        const raft::Message& message = *flight.message;
+        const bool isSpare = waits && (isBeat(message) || !piles.emplace(message.from, message.to).second);
+        if (isHidden(flight) || isSpare)
             frame.unseen.push_back(flight.id);
-    }
+    };
+    for (const raft::InFlight& flight : frame.cluster.inFlight())
+        consider(flight, flight.arrived);
+    for (const raft::Host& host : frame.cluster.hosts())
+        std::for_each(host.inbox.begin(), host.inbox.end(), [&](const raft::InFlight& each) { consider(each, true); });
     std::sort(frame.unseen.begin(), frame.unseen.end());
     std::erase_if(frame.losses, [&](const Loss& loss) { return isHidden(loss.message); });
 }
@@ -223,18 +232,34 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
     return controls({state_.isPlaying, look.options.layout, state_.speed}, scale, canvas);
 }
 
+/// Puts it at the foot of a slide's text, if that leaves room.
+static void addMessageKey(Picture& picture, const std::vector<MessageFact>& messages, const SlideText& text,
+                          double fontSize, const Canvas& canvas) {
+    constexpr double kKeyLetters = 0.68;
+    const MessageKey key(messages, kKeyLetters * fontSize, canvas);
+    const double margin = kTextSide * fontSize;
+    const Rect place{margin, canvas.size.height - margin - key.size().height, key.size().width, key.size().height};
+    if (place.y < heightOf(text, canvas.size.width, fontSize, canvas.measure))
+        return;
+    Sketch sketch(canvas.theme, canvas.measure);
+    key.draw(sketch, place);
+    picture.layers.push_back(std::move(sketch).layer(LayerKind::words, true));
+}
+
 Picture SheetMaker::sentencePicture(const SheetLook& look, const Canvas& canvas) {
     if (look.slide) {
         SlideText text = said_.slide;
         if (text.empty())
-            text = said_.text ? captionText(said_.text->main, said_.text->below)
-                              : narrationText(narration(state_.isPlaying));
-        return slideText(text, look.slide->fontSize, canvas);
+            text = said_.text ? said_.text->onSlide() : narrationText(narration(state_.isPlaying));
+        Picture picture = slideText(text, look.slide->fontSize, canvas);
+        if (state_.key != nullptr)
+            addMessageKey(picture, *state_.key, text, look.slide->fontSize, canvas);
+        return picture;
     }
     const double scale = look.options.textScale;
     if (said_.text) {
         Narration texts;
-        texts.caption = said_.text->main;
+        texts.caption = said_.text->whole();
         texts.sentence = texts.brief = said_.text->below;
         const double main = state_.isPlaying ? kLoneText : kUsualText;
         return foot(texts,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/values/Typesetting.h"
 #include "widgets/scene/frame/FrameMaker.h"
 #include "widgets/scene/frame/Narration.h"
 #include "widgets/scene/frame/StageFacts.h"
@@ -22,6 +23,14 @@ namespace scene {
 struct SheetText {
     std::string main;
     std::string below{};
+    /// What the same step has said so far.
+    std::string before{};
+
+    /// With what came before it.
+    [[nodiscard]] std::string whole() const { return raft::sideBySide(before, main); }
+    [[nodiscard]] SlideText onSlide() const {
+        return SlideText{{raft::literalText(before), SlideParagraph::Style::quiet}} + captionText(main, below);
+    }
 
     friend bool operator==(const SheetText&, const SheetText&) = default;
 };
@@ -72,6 +81,8 @@ struct SheetState {
     std::optional<Arrows> arrows{};
     /// Whether all messages between servers are left out.
     bool hidesMessages = false;
+    /// The messages that a key beside the stage explains; null for none. Must outlive the call.
+    const std::vector<MessageFact>* key = nullptr;
 };
 
 /// Reads a run for all parts of a sheet.

@@ -79,10 +79,6 @@ void SlideSurvey::addStretch(raft::BranchId branch, raft::EventIndex from, raft:
     }
 }
 
-void SlideSurvey::addCaption(const std::string& caption, const std::string& below) {
-    needs_.texts.push_back(captionText(caption, below));
-}
-
 void SlideSurvey::addBookmarks() {
     std::map<raft::BranchId, raft::EventIndex> ends;
     for (const raft::Bookmark& bookmark : timeline_.tree().bookmarks()) {

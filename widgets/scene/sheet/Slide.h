@@ -28,7 +28,8 @@ public:
     void showValues() { showsValues_ = true; }
     /// The moments between two numbers of events. Of very many, it takes a sample.
     void addStretch(raft::BranchId branch, raft::EventIndex from, raft::EventIndex to);
-    void addCaption(const std::string& caption, const std::string& below = {});
+    void addCaption(const std::string& caption) { addText(captionText(caption)); }
+    void addText(SlideText text) { needs_.texts.push_back(std::move(text)); }
     /// Each branch up to its last bookmark, with the captions.
     void addBookmarks();
     /// The steps of a lesson about the main branch.

@@ -35,9 +35,9 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         if (!event.message || std::none_of(event.reasons.begin(), event.reasons.end(), isMismatch))
             continue;
         const raft::Message& refused = *event.message->message;
-        texts[i] = {words.say({QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
-                               {cursor.cluster().nameOf(refused.to), cursor.cluster().nameOf(refused.from)}}),
-                    true};
+        const raft::Text text{QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
+                              {cursor.cluster().nameOf(refused.to), cursor.cluster().nameOf(refused.from)}};
+        texts.push_back({i + 1, words.say(text), true});
         return;
     }
 }
@@ -65,19 +65,23 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     const bool endsElection = (outcome.marks & raft::mark::kLeader) != 0 ||
                               (outcome.kind == raft::EventKind::deliver && before.findHost(outcome.server) &&
                                before.server(outcome.server).role == raft::Role::candidate);
-    const bool deposes = (outcome.marks & raft::mark::kStepDown) != 0 || !step.stepDown.empty();
+    const bool deposes = (outcome.marks & raft::mark::kStepDown) != 0 || !step.parts.stepDown.empty();
     // The text before may have told of the candidacy.
     const bool isTold = from > 0 && (history.record(from - 1).marks & raft::mark::kElection) != 0;
-    if (const auto command = firstMarked(history, from, last, raft::mark::kClient); command && !step.sending.empty())
-        texts[*command] = {step.sending};
+    if (const auto command = firstMarked(history, from, last, raft::mark::kClient);
+        command && !step.parts.sending.empty())
+        texts.push_back({*command + 1, step.parts.sending});
     else if (const auto candidacy = firstMarked(history, from, last, raft::mark::kElection);
              candidacy && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
-        texts[*candidacy] = {textOfCandidacy(history, *candidacy, last, words)};
+        texts.push_back({*candidacy + 1, textOfCandidacy(history, *candidacy, last, words)});
     else
         addRepair(timeline, from, last, words, texts);
     if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});
-        stepDown && *stepDown >= from && !step.stepDown.empty())
-        texts[*stepDown] = {step.stepDown};
+        stepDown && *stepDown >= from && !step.parts.stepDown.empty()) {
+        // What follows it is told by the rest of the step.
+        std::erase_if(texts, [&](const LeadIn& each) { return each.events > *stepDown; });
+        texts.push_back({*stepDown + 1, step.parts.stepDown});
+    }
     return texts;
 }
 

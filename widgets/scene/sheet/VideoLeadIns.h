@@ -3,19 +3,19 @@
 
 #include "widgets/scene/sheet/VideoScript.h"
 
-#include <map>
-
 // A step's text comes at its end. Until then, a few words say what is under way.
 
 namespace scene {
 
 struct LeadIn {
+    /// The event count at which it appears.
+    raft::EventIndex events = 0;
     std::string text;
     /// Whether it goes before any step does, if time is short.
     bool isAside = false;
 };
-/// By the event with which each begins.
-using LeadIns = std::map<raft::EventIndex, LeadIn>;
+/// In the order of their moments.
+using LeadIns = std::vector<LeadIn>;
 
 /// For the way from `from` to a step, on the current branch.
 LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Timeline& timeline, const Words& words);

@@ -1,19 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/sheet/VideoNews.h"
 
+#include <algorithm>
 #include <tuple>
 
 namespace scene {
 
+std::vector<News>::const_iterator firstNewsFrom(const std::vector<News>& news, raft::EventIndex event) {
+    return std::partition_point(news.begin(), news.end(), [event](const News& each) { return each.event < event; });
+}
+
+MessageWay wayOf(const raft::EventRecord& record) {
+    const bool isMessage = record.kind == raft::EventKind::deliver || record.kind == raft::EventKind::lose;
+    return {isMessage ? record.cause : raft::kNoEvent, record.server};
+}
+
 /// What a viewer can see of a server.
-static auto looksOf(const raft::Host& host, bool withLeader) {
+static auto looksOf(const raft::Host& host, bool isOfSteps) {
     const raft::ServerState& state = host.server.state();
     raft::Index next = 0;
     for (const raft::Progress& peer : state.peers)
         next += peer.nextIndex;
     return std::tuple(state.role, host.stopped, host.paused, state.persistent.currentTerm, state.persistent.votedFor,
                       state.persistent.log.hash(), state.commitIndex, state.votesGranted.size(),
-                      state.votesDenied.size(), next, withLeader ? state.leader : raft::ServerId{0});
+                      state.votesDenied.size(), next, isOfSteps ? state.leader : raft::ServerId{0});
 }
 
 /// `cluster` is as it is before the event.
@@ -25,11 +35,35 @@ static bool isVoteForLeader(const raft::EventRecord& record, const raft::Cluster
            next->message->term == host->server.state().persistent.currentTerm;
 }
 
+/// The message that a cut or blocked link loses in this event; null for other events. `cluster` is as it is before.
+static const raft::Message* swallowedIn(const raft::EventRecord& record, const raft::Cluster& cluster) {
+    if (record.kind != raft::EventKind::lose || record.cause >= record.index)
+        return nullptr;
+    for (const raft::InFlight& each : cluster.inFlight()) {
+        if (MessageWay(each.cause, each.message->to) == wayOf(record) &&
+            (each.fate == raft::LossReason::cut || each.fate == raft::LossReason::blocked))
+            return &*each.message;
+    }
+    return nullptr;
+}
+
 namespace {
 
 class NewsFinder {
 public:
-    explicit NewsFinder(const raft::BranchHistory& history) : history_(history) {}
+    NewsFinder(const raft::BranchHistory& history, raft::EventIndex from) : history_(history), from_(from) {}
+
+    /// The first message that each broken link swallows shows what the fault means. A reply needs its request.
+    void noteSwallowed(const raft::EventRecord& record, const raft::Message& lost) {
+        if (!seen_.insert({record.kind, lost.from, lost.to}).second)
+            return note(record, false, true);
+        const raft::EventRecord sending = history_.record(record.cause);
+        const auto place = firstNewsFrom(found_.events, sending.index);
+        if (lost.isReply() && sending.kind == raft::EventKind::deliver && sending.index >= from_ &&
+            (place == found_.events.end() || place->event != sending.index))
+            found_.events.insert(place, {sending.index, history_.record(sending.cause).time, sending.time});
+        found_.events.push_back({record.index, sending.time, record.time});
+    }
 
     void note(const raft::EventRecord& record, bool hasChanged, bool isTooLate) {
         const bool isMessage = (record.kind == raft::EventKind::deliver || record.kind == raft::EventKind::lose) &&
@@ -55,9 +89,8 @@ public:
     }
 
 private:
-    static MessageWay wayOf(const raft::EventRecord& record) { return {record.cause, record.server}; }
-
     const raft::BranchHistory& history_;
+    raft::EventIndex from_;
     /// Messages since the last action that changed nothing: how they ended, their senders and their receivers.
     std::set<std::tuple<raft::EventKind, raft::ServerId, raft::ServerId>> seen_;
     VideoNews found_;
@@ -65,9 +98,9 @@ private:
 
 } // namespace
 
-std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex to, bool withLeader,
+std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex to, bool isOfSteps,
                                 const std::function<bool()>& goesOn) {
-    NewsFinder finder(timeline.history());
+    NewsFinder finder(timeline.history(), from);
     raft::TimelineCursor cursor(timeline);
     cursor.seek(timeline.branch(), from);
     for (raft::EventIndex event = from; event < to; ++event) {
@@ -75,13 +108,18 @@ std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from,
         if (event % kAsked == 0 && goesOn && !goesOn())
             return std::nullopt;
         const raft::EventRecord record = timeline.history().record(event);
+        if (const auto lost = isOfSteps ? swallowedIn(record, cursor.cluster()) : nullptr) {
+            finder.noteSwallowed(record, *lost);
+            cursor.seek(timeline.branch(), event + 1);
+            continue;
+        }
         const auto looks = [&] {
             const raft::Host* host = record.server == 0 ? nullptr : cursor.cluster().findHost(record.server);
-            return host == nullptr ? std::nullopt : std::optional(looksOf(*host, withLeader));
+            return host == nullptr ? std::nullopt : std::optional(looksOf(*host, isOfSteps));
         };
         const auto before = looks();
         // Under a text that names the winner's voters, the votes that come too late would be taken for theirs.
-        const bool isTooLate = withLeader && isVoteForLeader(record, cursor.cluster());
+        const bool isTooLate = isOfSteps && isVoteForLeader(record, cursor.cluster());
         cursor.seek(timeline.branch(), event + 1);
         finder.note(record, !isTooLate && before != looks(), isTooLate);
     }

@@ -19,16 +19,22 @@ struct News {
     raft::Time to = 0;
 };
 
+/// The first of these, which are in order, at or after an event.
+std::vector<News>::const_iterator firstNewsFrom(const std::vector<News>& news, raft::EventIndex event);
+
+/// The message that arrives or is lost in an event.
+MessageWay wayOf(const raft::EventRecord& record);
+
 struct VideoNews {
     std::vector<News> events;
     /// The messages that only repeat what was shown before.
     std::set<MessageWay> repeated;
 };
 
-/// The events of the current branch that change something, and those of a kind not shown yet. With `withLeader`, a new
-/// leader's first heartbeats count too, and votes that come after its victory do not. Nothing if `goesOn` has returned
-/// false.
-std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex to, bool withLeader,
+/// The events of the current branch that change something, and those of a kind not shown yet. With `isOfSteps`, a new
+/// leader's first heartbeats and each link's first loss count too, and votes that come after a victory do not. Nothing
+/// if `goesOn` has returned false.
+std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex to, bool isOfSteps,
                                 const std::function<bool()>& goesOn);
 
 } // namespace scene

@@ -16,29 +16,41 @@
 /// stays long enough to read.
 namespace scene {
 
+/// What a video needs to know of a step besides its text.
+struct StepParts {
+    /// Where there is no time for all, the step with the lowest number goes first. 0 for those that always stay whole.
+    std::size_t rank = 0;
+    /// Whether the outcome is understood without it.
+    bool isRoutine = false;
+    /// Sentences with which the text begins, and which come before its moment: that a client sends commands, or that a
+    /// leader steps down. Empty if it has none.
+    std::string sending{};
+    std::string stepDown{};
+    /// The text without its details.
+    std::string brief{};
+    /// The fewest words for a step that changes the picture for good; empty if it may vanish.
+    std::string shortest{};
+};
+
+/// What a step can lose where time is short.
+enum class Cut : std::uint8_t {
+    aside,       ///< a repair on the way to it
+    details,     ///< it has its brief text
+    explanation, ///< it has its shortest text
+    way,         ///< what leads to it does not play
+    step,
+};
+
 /// A text, and the moment that it describes.
 struct ScriptStep {
     raft::EventIndex events = 0;
     SheetText text{};
-    /// Where there is no time for all texts, the one with the lowest number goes first. 0 for those that always stay.
-    std::size_t rank = 0;
-    /// If the text tells of commands from their sending to their commit: what is shown while they travel.
-    std::string sending{};
-    /// A shorter text, for where time is short; empty if there is none.
-    std::string brief{};
-    /// What is still said if there is no time for the step; empty if it may vanish.
-    std::string shortest{};
-    /// If the text begins with a leader's stepping down: that sentence, which is shown from its own moment on.
-    std::string stepDown{};
-    /// False if there is no time to play what leads to it.
-    bool isPlayed = true;
-};
+    StepParts parts{};
+    /// Whether the author's text stands for all of the program's words, also those on the way to it.
+    bool isReworded = false;
+    std::set<Cut> cuts{};
 
-/// What a video says besides the steps of its plan.
-enum class ScriptAdds : std::uint8_t {
-    nothing,
-    opening,          ///< how things stand before the first step
-    whatCaptionsOmit, ///< the run's captions, the story where they leave a gap, and how things stand in the end
+    [[nodiscard]] bool has(Cut cut) const { return cuts.contains(cut); }
 };
 
 struct ScriptPlan {
@@ -63,7 +75,8 @@ struct ScriptPlan {
     bool namesAll = false;
     /// In the order of their moments.
     std::vector<ScriptStep> steps{};
-    ScriptAdds adds = ScriptAdds::whatCaptionsOmit;
+    /// Whether it may say how things stand before the first of them.
+    bool addsOpening = true;
     /// The event counts of steps that the author has taken out. The video passes over what leads to them.
     std::vector<raft::EventIndex> unticked{};
 };
@@ -86,18 +99,27 @@ struct VideoScript {
     std::vector<SheetText> texts{};
     /// The messages that only repeat what was shown before.
     std::set<MessageWay> hidden{};
+    /// One message of each kind that is seen, for the key.
+    std::vector<MessageFact> samples{};
     /// By `VideoFrame::ending` from 1 on.
     std::vector<ScriptEnding> endings{};
     /// For the steps of a lesson: what they need, and how each text changes the stage.
     std::optional<SlideNeeds> needs{};
     std::vector<LessonView> views{};
-    /// What it tells of its first branch.
+    /// What it tells of its first branch. The words on the way to a step are in `SheetText::before`.
     std::vector<ScriptStep> steps{};
 };
 
-/// The script of a run's video. It is longer than planned if its texts need more time. Moves the current moment of the
-/// timeline; all events up to the end must be known. Calls `goesOn` periodically, and stops early if it returns false.
-VideoScript scriptOf(raft::Timeline& timeline, const ScriptPlan& plan, const Words& words,
-                     const std::function<bool()>& goesOn = {});
+// A script is longer than planned if its texts need more time. These functions move the current moment of the timeline,
+// and all events up to the end must be known. They call `goesOn` periodically, and stop early if it returns false.
+
+/// Tells the run's captions, the story where they leave a gap, and how things stand in the end.
+VideoScript scriptOfCaptions(raft::Timeline& timeline, const ScriptPlan& plan, const Words& words,
+                             const std::function<bool()>& goesOn = {});
+/// Tells the steps of the plan.
+VideoScript scriptOfSteps(raft::Timeline& timeline, const ScriptPlan& plan, const Words& words,
+                          const std::function<bool()>& goesOn = {});
+/// Only the way from one step to the next, for a slide.
+VideoScript clipOfStep(raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex to, int rate);
 
 } // namespace scene

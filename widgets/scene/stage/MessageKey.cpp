@@ -8,6 +8,8 @@ static constexpr double kKeySample = 1.45;
 static constexpr double kKeyLine = 1.04;
 
 static raft::Text kindOf(const MessageFact& message) {
+    if (message.isLost)
+        return QT_TRANSLATE_NOOP("text", "lost message");
     switch (message.shape) {
     case MessageShape::requestVote:
         return "RequestVote";
@@ -35,16 +37,21 @@ static raft::Text kindOf(const MessageFact& message) {
     return QT_TRANSLATE_NOOP("text", "reply: unknown");
 }
 
-MessageKey::MessageKey(const StageFacts& facts, double fontSize, const Canvas& canvas)
+MessageKey::MessageKey(const std::vector<MessageFact>& messages, double fontSize, const Canvas& canvas)
     : font_{fontSize, Weight::regular}
     , glyph_(fontSize * kGlyphHeight / kGlyphText) {
-    const auto order = [](const MessageFact& each) { return std::pair(each.shape, each.isVote); };
-    for (const MessageFact& message : facts.messages) {
-        if (std::any_of(items_.begin(), items_.end(),
-                        [&](const Item& each) { return order(each.sample) == order(message); }))
-            continue;
-        const std::string name = canvas.words.say(kindOf(message));
-        items_.push_back({message, name, kKeySample * glyph_ + canvas.measure.width(name, font_)});
+    const auto order = [](const MessageFact& each) { return std::tuple(each.isLost, each.shape, each.isVote); };
+    const auto add = [&](const MessageFact& sample) {
+        const std::string name = canvas.words.say(kindOf(sample));
+        if (std::none_of(items_.begin(), items_.end(), [&](const Item& each) { return each.name == name; }))
+            items_.push_back({sample, name, kKeySample * glyph_ + canvas.measure.width(name, font_)});
+    };
+    for (MessageFact message : messages) {
+        if (message.isLost)
+            add(message);
+        message.isLost = false;
+        message.entries.resize(std::min<std::size_t>(message.entries.size(), 1));
+        add(message);
     }
     std::sort(items_.begin(), items_.end(),
               [&order](const Item& a, const Item& b) { return order(a.sample) < order(b.sample); });
@@ -68,7 +75,11 @@ void MessageKey::draw(Sketch& sketch, const Rect& place) const {
         if (!room.contains(next))
             return;
         const Point left{next.x, next.center().y};
-        drawMessage(sketch, item.sample, {left + Point{0.58 * glyph_, 0}, 0, glyph_, font_.size, glyph_});
+        const Point center = left + Point{0.58 * glyph_, 0};
+        if (item.sample.isLost)
+            sketch.cross(center, 0.25 * glyph_, {sketch.theme().danger, 0.12 * glyph_, {}});
+        else
+            drawMessage(sketch, item.sample, {center, 0, glyph_, font_.size, glyph_});
         sketch.centeredText(left + Point{kKeySample * glyph_, 0}, item.name, font_, sketch.theme().soft, Anchor::left);
         next.x = next.right() + font_.size / 2;
     }

@@ -4,14 +4,14 @@
 #include "widgets/scene/picture/Canvas.h"
 #include "widgets/scene/stage/MessageGlyph.h"
 
-/// Names the kinds of messages that are in flight, so that a still picture can be read without the legend.
+/// Names the kinds of some messages, so that a still picture or a video can be read without the legend.
 namespace scene {
 
 class MessageKey {
 public:
-    MessageKey(const StageFacts& facts, double fontSize, const Canvas& canvas);
+    MessageKey(const std::vector<MessageFact>& messages, double fontSize, const Canvas& canvas);
 
-    /// With one kind in each line; without height if nothing is in flight.
+    /// With one kind in each line; without height if there are no messages.
     [[nodiscard]] Size size() const;
     /// Draws as many kinds as fit, line by line.
     void draw(Sketch& sketch, const Rect& place) const;

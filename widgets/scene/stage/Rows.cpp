@@ -128,7 +128,7 @@ private:
 
     /// It stands above the lanes or, if there is more room there, to the right of short logs.
     void drawKey() {
-        const MessageKey key(facts_, plain_.size, canvas_);
+        const MessageKey key(facts_.messages, plain_.size, canvas_);
         const Rect& area = layout_.area;
         const Size size = key.size();
         const bool hasValues = rows_.indexes.width > 0 && wanted_.indexes() > 0;

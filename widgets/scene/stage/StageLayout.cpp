@@ -75,6 +75,8 @@ struct Task {
     double flattest = 2.3;
     /// Whether there is a table of logs beside the stage.
     bool hasLogsBeside = false;
+    /// Whether each link should have room for an arrow with its message, even if the discs get smaller for that.
+    bool needsArrows = false;
 
     friend bool operator==(const Task&, const Task&) = default;
 };
@@ -207,13 +209,14 @@ Ellipse rounded(Ellipse ellipse, double flattest) {
 }
 
 /// The minimum gap between the rings of two neighbours.
-double leastGap(const StageSizes& sizes, const Crowd& crowd, bool isTight) {
+double leastGap(const StageSizes& sizes, const Task& task) {
+    const Crowd& crowd = task.crowd;
     if (crowd.servers == 2)
         return std::max(sizes.glyph * 4, sizes.radius * 2.2);
     if (crowd.isCramped)
         return kNarrowestGap;
     if (crowd.servers <= 9)
-        return isTight ? sizes.glyph * 1.7 : std::max(sizes.glyph * 2.0, sizes.radius);
+        return task.isTight ? sizes.glyph * 1.7 : std::max(sizes.glyph * (task.needsArrows ? 3.4 : 2.0), sizes.radius);
     if (sizes.detail == Detail::dot)
         return 3;
     const double rings = sizes.selection - sizes.edge;
@@ -268,7 +271,7 @@ bool areClear(const std::vector<Seat>& seats, const StageSizes& sizes, const Tas
     // On a convex curve, only close neighbours can collide; tails reach further, but only small clusters have them.
     const std::size_t count = seats.size();
     const std::size_t reach = count <= 25 ? count - 1 : 2;
-    const double apart = 2 * sizes.edge + leastGap(sizes, crowd, task.isTight);
+    const double apart = 2 * sizes.edge + leastGap(sizes, task);
     for (std::size_t i = 0; i < count; ++i) {
         if (!task.isTight && !isBesideLink(seats, i, sizes))
             return false;
@@ -556,6 +559,7 @@ StageLayout stageLayout(const StageFacts& facts, const ViewOptions& options, Siz
     withClients.clients.resize(std::min(withClients.clients.size(), facts.clients.size()));
     task.crowd.servers = std::max<std::size_t>({1, facts.servers.size(), options.room.servers});
     task.mayBeCramped = facts.servers.size() <= kMostCramped && (!facts.joint || options.room.servers > 0);
+    task.needsArrows = options.isRecording && options.presentation && task.crowd.servers == 3;
     task.flattest = task.crowd.servers <= 9 ? 2.3 : 4.0;
     task.crowd.voters = std::max<std::size_t>({1, facts.voters, options.room.servers});
     task.crowd.greatestId = facts.servers.empty() ? 1 : facts.servers.back().id;

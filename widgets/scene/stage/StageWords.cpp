@@ -118,7 +118,7 @@ private:
     }
 
     void drawKey() {
-        const MessageKey key(facts_, layout_.sizes.texts.least, canvas_);
+        const MessageKey key(facts_.messages, layout_.sizes.texts.least, canvas_);
         if (const std::optional<Rect> place = freeCorner(key.size()))
             key.draw(sketch_, *place);
     }
@@ -129,24 +129,28 @@ private:
         if (holder == facts_.servers.end())
             return;
         const Font font{layout_.sizes.texts.least, Weight::regular};
-        using Row = std::pair<std::optional<EntryState>, const char*>;
-        const std::array rows{Row(std::nullopt, kEntryFields), Row(kEntryKey[0]), Row(kEntryKey[1]), Row(kEntryKey[2])};
+        std::vector<std::pair<std::optional<EntryFact>, const char*>> rows{{std::nullopt, kEntryFields}};
+        for (const auto& [state, words] : kEntryKey)
+            rows.emplace_back(EntryFact{1, holder->tail.front().term, state}, words);
+        if (const auto change =
+                std::find_if(holder->tail.begin(), holder->tail.end(), std::mem_fn(&EntryFact::isConfiguration));
+            change != holder->tail.end())
+            rows.emplace_back(*change, QT_TRANSLATE_NOOP("text", "a change of members"));
         const double line = 1.25 * font.size;
         Size size{0, static_cast<double>(rows.size()) * line};
-        for (const auto& [state, words] : rows)
+        for (const auto& [sample, words] : rows)
             size.width =
-                std::max(size.width, (state ? line : 0) + canvas_.measure.width(canvas_.words.say(words), font));
+                std::max(size.width, (sample ? line : 0) + canvas_.measure.width(canvas_.words.say(words), font));
         const std::optional<Rect> place = freeCorner(size);
         if (!place)
             return;
         taken_.push_back(*place);
         sketch_.show({});
         Point at{place->x, place->y + line / 2};
-        for (const auto& [state, words] : rows) {
-            if (state)
-                drawEntry(sketch_, around(at + Point{font.size / 2, 0}, 0.9 * font.size, font.size),
-                          {1, holder->tail.front().term, *state}, {}, {});
-            sketch_.centeredText(at + Point{state ? line : 0, 0}, canvas_.words.say(words), font, canvas_.theme.soft,
+        for (const auto& [sample, words] : rows) {
+            if (sample)
+                drawEntry(sketch_, around(at + Point{font.size / 2, 0}, 0.9 * font.size, font.size), *sample, {}, {});
+            sketch_.centeredText(at + Point{sample ? line : 0, 0}, canvas_.words.say(words), font, canvas_.theme.soft,
                                  Anchor::left);
             at.y += line;
         }

@@ -15,7 +15,7 @@ inline constexpr const char* kEntryFields = QT_TRANSLATE_NOOP("text", "Entries: 
 /// The looks of an entry, with their names for a key.
 inline constexpr std::array<std::pair<EntryState, const char*>, 3> kEntryKey{
     {{EntryState::uncommitted, QT_TRANSLATE_NOOP("text", "not committed")},
-     {EntryState::committed, QT_TRANSLATE_NOOP("text", "committed, not known there")},
+     {EntryState::committed, QT_TRANSLATE_NOOP("text", "committed, server unaware")},
      {EntryState::known, QT_TRANSLATE_NOOP("text", "committed")}}};
 
 /// A slide or a video has no legend, and nobody to explain its entries.

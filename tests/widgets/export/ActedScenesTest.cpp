@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/Sizes.h"
+#include "tests/widgets/export/RandomScene.h"
+#include "tests/widgets/export/StepsOfExports.h"
+#include "widgets/scene/frame/Details.h"
+
+// What exports say and draw must be true of the run, whatever its author has done.
+
+namespace raftarium {
+
+class ActedScenes : public StepsOfExports {
+protected:
+    /// S3 leads from 184 ms on.
+    void act(const std::string& actions, int events, int servers = 3, const std::string& options = "{}") {
+        open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"seed": 0, "servers": )" +
+                                std::to_string(servers) + R"(, "options": )" + options + R"(}, "actions": [)" +
+                                actions + R"(], "ends": {"main": )" + std::to_string(events) + "}}")
+                 .value());
+    }
+    static std::string write(int time, const std::string& command) {
+        return R"({"do": "submit", "server": "leader", "at": )" + std::to_string(time) + R"(, "command": ")" + command +
+               "\"}";
+    }
+    void actDeafLeader() {
+        act(R"({"at": 300, "do": "block", "message": "AppendEntriesReply", "to": 3}, )" + write(400, "x=1"), 70);
+    }
+    void actRestartedVoter() {
+        act(R"({"at": 173.026, "do": "timeout", "server": 1}, {"at": 177.8, "do": "stop", "server": 2},
+               {"do": "restart", "server": 2})",
+            30);
+    }
+    [[nodiscard]] const raft::BranchHistory& history() const { return source_->timeline().history(); }
+    /// What a frame of the video draws.
+    scene::StageFacts factsOf(const scene::VideoScript& video, std::size_t frame) {
+        static_cast<void>(source_->frame(video, frame, source_->look({960, 540}, {scene::Part::stage})));
+        return scene::factsOf(source_->maker().frame());
+    }
+};
+
+TEST_F(ActedScenes, EveryWordOfAVideoIsInItsList) {
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(200); ++seed) {
+        open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
+        Texts listed;
+        for (const ExportedSteps all = stepsOfVideo(*source_, settings_, always).value();
+             const ExportedStep& step : all)
+            listed.push_back(step.isShown() ? step.text : "");
+        const scene::VideoScript video = gif();
+        for (const scene::SheetText& text : std::span(video.texts).subspan(1))
+            EXPECT_TRUE(has(listed, text.whole())) << "seed " << seed << ": " << text.whole();
+    }
+}
+
+TEST_F(ActedScenes, NoCommandIsSentUnderAnotherStepsText) {
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(200); ++seed) {
+        open(tests::randomScene(seed));
+        const scene::VideoScript video = gif();
+        for (std::size_t i = 1; i < video.frames.size(); ++i) {
+            const scene::VideoFrame& frame = video.frames[i];
+            const auto action = history().previous(frame.events, {raft::mark::kAction});
+            if (!action || *action < video.frames[i - 1].events || frame.text != video.frames[i - 1].text)
+                continue;
+            const auto* submit = history().actionAt(*action)->action.as<raft::action::Submit>();
+            const std::string text = video.texts[frame.text - 1].whole();
+            EXPECT_TRUE(!submit || has({text}, "x=" + submit->command.value)) << "seed " << seed << ": " << text;
+        }
+    }
+}
+
+TEST_F(ActedScenes, ARewordedStepKeepsNoneOfTheProgramsWords) {
+    open(staleLeader());
+    raft::Scenario captioned = staleLeader();
+    captioned.bookmarks = {{"main", stepWith("wins term 2").moment.events, "Mine"}};
+    ASSERT_TRUE(has(textsOfGif(), "asks for votes"));
+    open(raft::withStory(captioned, {true}));
+    for (const scene::VideoScript video = gif(); const scene::SheetText& text : video.texts)
+        EXPECT_FALSE(has({text.whole()}, "asks for votes"));
+}
+
+TEST_F(ActedScenes, AVideoShortensActionsBeforeItDropsAnExplanation) {
+    act(write(256, "x=1") + R"(, {"at": 403.236, "do": "cut", "from": 3, "to": 4},
+            {"at": 650.273, "do": "submit", "server": "leader", "command": "x=2"}, {"at": 959.745, "do": "healAll"}, )" +
+            write(1200, "x=3"),
+        280, 5);
+    ASSERT_TRUE(has(texts(), "from an earlier term"));
+    EXPECT_TRUE(has(textsOfGif(), "from an earlier term")) << raft::listOf(textsOfGif(), "\n");
+    EXPECT_LE(gif().frames.size(), 40U * 12 + 1);
+}
+
+TEST_F(ActedScenes, AVideoHasAKeyForJustTheMessagesThatItShows) {
+    const auto kinds = [this] {
+        std::set<std::pair<scene::MessageShape, bool>> all;
+        for (const scene::VideoScript video = gif(); const scene::MessageFact& each : video.samples)
+            all.emplace(each.shape, each.isLost);
+        return all;
+    };
+    actDeafLeader();
+    EXPECT_TRUE(kinds().contains({scene::MessageShape::granted, true}));
+    EXPECT_FALSE(kinds().contains({scene::MessageShape::requestVote, false}));
+    actRestartedVoter();
+    EXPECT_TRUE(kinds().contains({scene::MessageShape::requestVote, false}));
+    EXPECT_FALSE(kinds().contains({scene::MessageShape::requestVote, true}));
+}
+
+TEST_F(ActedScenes, MessagesDoNotPileUpAtAPausedServer) {
+    act(R"({"at": 300, "do": "pause", "server": 3}, )" + write(900, "x=1") +
+            R"(, {"at": 1400, "do": "resume", "server": 3})",
+        200);
+    const scene::VideoScript video = gif();
+    std::ptrdiff_t most = 0;
+    for (std::size_t frame = 0; frame < video.frames.size(); frame += 3) {
+        const auto waits = [](const scene::MessageFact& each) { return each.to == 3 && each.part == 1; };
+        most = std::max(most, std::ranges::count_if(factsOf(video, frame).messages, waits));
+    }
+    EXPECT_EQ(most, 1);
+}
+
+TEST_F(ActedScenes, AVideoThatEndsOnACommitLetsTheFollowersHearOfIt) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(400, "x=1"), 70);
+    ASSERT_TRUE(textsOfGif().back().ends_with("x=1 is committed. S2 and S3 are a majority."));
+    EXPECT_EQ(history().stateAfter(gif().frames.back().events).server(2).commitIndex, 1U);
+}
+
+TEST_F(ActedScenes, AClipBeginsWithItsOwnCommand) {
+    act(write(300, "x=1") + ", " + write(900, "x=2"), 130);
+    const raft::EventIndex command = history().actions().back().event;
+    const scene::VideoScript clip =
+        scene::clipOfStep(source_->timeline(), stepWith("x=1").moment.events, stepWith("x=2").moment.events, 10);
+    EXPECT_LE(std::ranges::count_if(clip.frames, [&](const auto& each) { return each.events <= command; }), 4);
+    EXPECT_GE(clip.frames.size(), 20U);
+}
+
+TEST_F(ActedScenes, BlockedAnswersAreToldAndSeenToGetLost) {
+    actDeafLeader();
+    EXPECT_EQ(source_->title(), "A leader that hears no answers cannot commit");
+    const scene::FigureArrow arrow = arrowsOfStep("their answers do not reach S3").front();
+    EXPECT_TRUE(arrow.isLost && arrow.message.message->isReply());
+}
+
+TEST_F(ActedScenes, ABlockadeIsAStepEvenIfItHasNoEffectYet) {
+    act(R"({"at": 300, "do": "block", "message": "RequestVoteReply"}, {"at": 400, "do": "stop", "server": 3},
+           {"at": 1100, "do": "unblock", "message": "RequestVoteReply"})",
+        120);
+    EXPECT_TRUE(has(texts(), "Votes no longer get through."));
+    EXPECT_TRUE(has(texts(), "no longer blocked"));
+}
+
+TEST_F(ActedScenes, AMessageThatArrivesAfterAllIsNotCrossedOut) {
+    actRestartedVoter();
+    EXPECT_EQ(std::ranges::count(arrowsOfStep("S2 crashes"), true, &scene::FigureArrow::isLost), 0);
+}
+
+TEST_F(ActedScenes, AVoteThatSurvivesACrashIsTold) {
+    actRestartedVoter();
+    EXPECT_EQ(source_->title(), "A vote survives a crash");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "S2 gives S1 no vote, because it has voted for S3")) << raft::listOf(told, "\n");
+}
+
+TEST_F(ActedScenes, ACommitDoesNotSwallowTheNextCommand) {
+    act(write(300, "x=1") + R"(, {"do": "drop", "message": "AppendEntries", "to": 1}, )" + write(500, "x=2"), 70);
+    EXPECT_TRUE(has(texts(), "A client sends x=2 to S3, and it is committed.")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ActedScenes, CommandsAreStepsOfTheirOwnIfNothingElseHappens) {
+    const std::string writes = write(300, "x=1") + ", " + write(500, "x=2");
+    act(writes, 80);
+    EXPECT_TRUE(has(texts(), "sends x=2 to"));
+    act(writes + R"(, {"at": 600, "do": "stop", "server": 1})", 80);
+    EXPECT_TRUE(has(texts(), "sends x=1 and x=2 to"));
+}
+
+TEST_F(ActedScenes, ALearnerIsSaidNotToCountAndItsEntryHasAName) {
+    settings_.paper = QSizeF(kPage, 0);
+    act(write(250, "x=1") +
+            R"(, {"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"},
+           {"at": 500, "do": "stop", "server": 1}, )" +
+            write(600, "x=2") + ", " + write(700, "x=3") + ", " + write(800, "x=4"),
+        180, 3, R"({"jointConsensus": true})");
+    EXPECT_EQ(source_->title(), "A learner gets the log, but does not count");
+    EXPECT_TRUE(has(texts(), "2 of 3 servers. The learner S4 does not count."));
+    EXPECT_GT(std::ranges::count(wordsOfFigure(), "learner"), 3);
+}
+
+TEST_F(ActedScenes, ARemovedServerThatAsksForVotesIsTheSubject) {
+    act(R"({"at": 300, "do": "partition", "groups": [[1]]}, {"do": "removeServer", "server": 1}, {"at": 700, "do": "healAll"})",
+        130, 3, R"({"jointConsensus": true})");
+    EXPECT_EQ(source_->title(), "A removed server disturbs the cluster");
+    EXPECT_TRUE(has(texts(), "S1 does not know that it was removed"));
+}
+
+TEST_F(ActedScenes, ALeaderThatIsAboutToBeDeposedIsNotSaidToRecover) {
+    act(R"({"at": 300, "do": "partition", "groups": [[1, 2]]}, {"at": 900, "do": "healAll"})", 150, 4);
+    ASSERT_TRUE(has(texts(), "steps down"));
+    EXPECT_FALSE(has(texts(), "reaches a majority again"));
+}
+
+TEST_F(ActedScenes, WhatAnUntickedPanelHasMentionedGetsItsPlace) {
+    act(write(300, "x=1") + R"(, {"when": {"held": 1}, "do": "stop", "server": 3}, )" + write(700, "x=2") +
+            R"(, {"at": 900, "do": "restart", "server": 3})",
+        110);
+    const ExportedStep joined = steps(StepsFor::figure).front();
+    ASSERT_TRUE(has({joined.text}, "A client sends x=1 to S3. S3 crashes."));
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), joined.moment, false);
+    open(raft::withStory(run_, choice));
+    EXPECT_EQ(texts(StepsFor::figure).front(), "A client sends x=1 to S3.");
+}
+
+TEST(CaptionDetails, VotersAreNotVotes) {
+    EXPECT_FALSE(scene::detailsIn("2 of 3 voters are up.").votes);
+    EXPECT_TRUE(scene::detailsIn("The voters have voted.").votes);
+}
+
+} // namespace raftarium

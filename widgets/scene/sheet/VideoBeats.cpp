@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/scene/sheet/VideoBeats.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace scene {
+
+static double timeOfTitle(const ScriptPlan& plan) { return std::max(2.0, readingTime(plan.title)); }
+
+double readingTimeOf(const SheetText& text) {
+    return std::max(kShortestText, readingTime(text.main) + (text.below.empty() ? 0 : readingTime(text.below)));
+}
+
+double lengthOf(const Beats& beats, const ScriptPlan& plan) {
+    double seconds = timeOfTitle(plan);
+    for (const Beat& beat : beats)
+        seconds += beat.still + beat.moves;
+    return seconds;
+}
+
+bool endsEarly(const Beats& beats, std::size_t beat, const raft::BranchHistory& history) {
+    return beat + 1 < beats.size() && beats[beat].until != raft::kNoEvent &&
+           history.timeAfter(beats[beat].until + 1) < history.timeAfter(beats[beat + 1].events);
+}
+
+void setMoves(Beats& beats, const ScriptPlan& plan, double speed, double most) {
+    for (Beat& beat : beats)
+        beat.moves = plan.speed ? beat.way.secondsAt(speed) : std::min(most, beat.way.secondsAt(speed));
+}
+
+bool FrameWriter::isDue() const { return static_cast<double>(script_.frames.size()) < std::round(due_ * rate_); }
+
+/// Whether a message will end in a cross. A cut link has a mark of its own, and only swallows its messages.
+static bool isCrossedOut(const raft::InFlight& flight, const raft::BranchHistory& history, raft::EventIndex now) {
+    for (raft::EventIndex event = now; event < history.known() && history.record(event).time <= flight.due; ++event) {
+        const raft::EventRecord record = history.record(event);
+        const bool isDrop = record.kind == raft::EventKind::action && (record.marks & raft::mark::kLoss) != 0;
+        if (isDrop || wayOf(record) == MessageWay(flight.cause, flight.message->to))
+            return isDrop || (record.kind == raft::EventKind::lose && flight.fate != raft::LossReason::cut);
+    }
+    return false;
+}
+
+void FrameWriter::addSamples() {
+    const raft::Cluster& cluster = timeline_.present();
+    for (const raft::InFlight& flight : cluster.inFlight()) {
+        if (script_.hidden.contains({flight.cause, flight.message->to}) && !flight.message->isClients())
+            continue;
+        MessageFact fact = messageFact(flight, cluster.now());
+        fact.isLost = isCrossedOut(flight, timeline_.history(), cluster.eventCount());
+        const auto isAlike = [&fact](const MessageFact& each) {
+            return each.shape == fact.shape && each.isVote == fact.isVote && each.isLost == fact.isLost;
+        };
+        if (std::none_of(script_.samples.begin(), script_.samples.end(), isAlike))
+            script_.samples.push_back(std::move(fact));
+    }
+}
+
+void FrameWriter::addFrame(double speed) {
+    const raft::Moment now = timeline_.moment();
+    if (script_.frames.empty() || script_.frames.back().events != now.events)
+        addSamples();
+    script_.frames.push_back({now.events, now.time, speed, script_.texts.size()});
+}
+
+/// Lost messages fade out while the moment is shown.
+void FrameWriter::stay(double seconds, double speed, double lossesStay) {
+    const double settled = (due_ + lossesStay) * rate_;
+    due_ += seconds;
+    while (isDue()) {
+        const bool isSettled = static_cast<double>(script_.frames.size()) >= settled;
+        addFrame(speed);
+        script_.frames.back().isSettled = isSettled;
+    }
+}
+
+bool FrameWriter::open(const Beats& beats, const ScriptPlan& plan, raft::EventIndex moment, const std::string& below) {
+    if (lengthOf(beats, plan) * rate_ > static_cast<double>(kLongestVideo)) {
+        script_.frames.resize(kLongestVideo + 1);
+        return false;
+    }
+    timeline_.seek(moment);
+    script_.texts.push_back({plan.title, below});
+    stay(timeOfTitle(plan), kOpeningSpeed, 0);
+    return true;
+}
+
+void FrameWriter::play(const Beat& beat, double speed) {
+    // The share of the time that goes to the beginning, if the middle is left out.
+    constexpr double kBeginning = 0.6;
+    timeline_.seek(beat.events);
+    if (!beat.goesOn)
+        script_.texts.push_back(beat.text);
+    // A message that somebody has dropped is what the text is about.
+    const raft::BranchHistory& history = timeline_.history();
+    const bool isDrop = beat.events > 0 && history.actionAt(beat.events - 1) &&
+                        (history.record(beat.events - 1).marks & raft::mark::kLoss) != 0;
+    stay(beat.still, speed, isDrop ? beat.still : kLossFades);
+    const bool hasSettled = beat.still > kLossFades && !isDrop;
+    const double skips = beat.way.secondsAt(speed) - beat.moves;
+    const double begin = due_;
+    due_ += beat.moves;
+    while (isDue()) {
+        const double at = std::max(0.0, static_cast<double>(script_.frames.size()) / rate_ - begin);
+        const bool hasSkipped = skips > 1e-6 && at >= beat.moves * kBeginning;
+        if (const raft::Time time = beat.way.timeAfter(hasSkipped ? at + skips : at, speed);
+            time > timeline_.moment().time)
+            timeline_.seekTime(time, 0);
+        if (timeline_.moment().events > beat.way.end())
+            timeline_.seek(beat.way.end());
+        addFrame(speed);
+        // What has faded out must not come back.
+        script_.frames.back().isSettled = hasSettled && timeline_.moment().events == beat.events;
+        script_.frames.back().isSilent = timeline_.moment().events > beat.until;
+    }
+}
+
+} // namespace scene

@@ -1,0 +1,386 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Folding.h"
+#include "raftcore/story/Standing.h"
+#include "raftcore/story/StepTexts.h"
+#include "raftcore/values/Typesetting.h"
+#include "widgets/scene/frame/Narration.h"
+#include "widgets/scene/sheet/VideoBeats.h"
+#include "widgets/scene/sheet/VideoLeadIns.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+// The video of a list of steps. A step's words appear one after the other, each at its own moment.
+
+namespace scene {
+
+namespace {
+
+/// A GIF begins again at once, so its outcome has to stay for a while.
+constexpr double kLastStill = 3;
+/// While a long text is read, its picture stands still for this many seconds. Then its messages move at least this
+/// fast.
+constexpr double kLongStill = 1.5;
+constexpr double kCrawlingMessages = kSlowMessages / 3;
+/// Steps are shortened rather than giving each less than this for its messages.
+constexpr double kBriefMove = 2.2;
+/// Slow messages leave time to read on, so this share of their time counts as reading time.
+constexpr double kUsualOverlap = 0.5;
+/// With more elections than this, there is no time to watch each.
+constexpr std::ptrdiff_t kMostElections = 8;
+
+/// Crashes or restarts in quick succession are one step. This is the first of those that end with the event `last`.
+raft::EventIndex firstAlike(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex last) {
+    const std::uint16_t kind = history.record(last).marks & (raft::mark::kStop | raft::mark::kStart);
+    const auto before = kind == 0 ? std::nullopt : history.previous(last, {raft::mark::kAction});
+    const bool isAlike = before && *before >= from && (history.record(*before).marks & kind) != 0 &&
+                         history.record(last).time - history.record(*before).time < raft::kQuickSuccession;
+    return isAlike ? firstAlike(history, from, *before) : last;
+}
+
+/// The kinds of cuts that a step can take, in the order in which they are made.
+std::vector<Cut> cutsOf(const ScriptStep& step) {
+    if (step.parts.shortest.empty())
+        return {Cut::aside, Cut::details, Cut::step};
+    return {Cut::aside, Cut::details, Cut::explanation, Cut::way, Cut::step};
+}
+
+/// In which round a cut is made. Whatever explains the outcome stays until the routine has only its fewest words.
+int roundOf(Cut cut, const ScriptStep& step) {
+    const StepParts& parts = step.parts;
+    switch (cut) {
+    case Cut::aside:
+    case Cut::details:
+        return 0;
+    case Cut::explanation:
+        return parts.isRoutine ? 2 : 3;
+    case Cut::way:
+        // A command's way to its commit looks the same each time.
+        return parts.sending.empty() ? 6 : parts.isRoutine ? 2 : 4;
+    case Cut::step:
+        break;
+    }
+    return !parts.shortest.empty() ? 7 : parts.isRoutine ? 1 : 5;
+}
+
+class StepsScript {
+public:
+    StepsScript(raft::Timeline& timeline, const ScriptPlan& plan, const Words& words)
+        : timeline_(timeline)
+        , history_(timeline.history())
+        , plan_(plan)
+        , words_(words)
+        , steps_(plan.steps)
+        , showsTimers_(isAboutElections()) {}
+
+    VideoScript script(const std::function<bool()>& goesOn) {
+        if (plan_.addsOpening)
+            addOpening();
+        if (steps_.empty())
+            steps_.push_back({plan_.from, {plan_.title}});
+        findLeadIns();
+        const raft::EventIndex begin =
+            leadIns_.front().empty() ? steps_.front().events : leadIns_.front().front().events;
+        std::optional<VideoNews> found = newsOf(timeline_, begin, plan_.to, true, goesOn);
+        if (!found)
+            return {};
+        news_ = std::move(*found);
+        findEnds();
+        if (!plan_.speed)
+            fit();
+        arrange();
+        giveTimes();
+        VideoScript script{.frames = {}, .from = beats_.front().events, .to = beats_.back().events};
+        script.hidden = news_.repeated;
+        for (const News& each : news_.events) {
+            if (!isPlayed(each.event))
+                script.hidden.insert(wayOf(history_.record(each.event)));
+        }
+        script.steps = told_;
+        play(script);
+        return script;
+    }
+
+private:
+    // ---- Texts.
+    [[nodiscard]] bool isAboutElections() const {
+        const auto elections = std::count_if(steps_.begin(), steps_.end(), [this](const ScriptStep& each) {
+            return each.events > 0 && (history_.record(each.events - 1).marks & raft::mark::kElection) != 0;
+        });
+        const auto command = history_.previous(plan_.to, {raft::mark::kClient});
+        return elections > 0 && elections <= kMostElections && (!command || *command < plan_.from);
+    }
+
+    /// Begins with the leader under which the first step happens, or before an election that is the subject.
+    void addOpening() {
+        const raft::EventIndex first = steps_.empty() ? plan_.from : steps_.front().events;
+        const auto election = history_.previous(first - (steps_.empty() || first == 0 ? 0 : 1), {raft::mark::kLeader});
+        const bool opensOnTimers = showsTimers_ && (!election || *election < plan_.from);
+        const raft::EventIndex opening =
+            plan_.beginsThere || opensOnTimers || !election ? plan_.from : std::max(plan_.from, *election + 1);
+        const raft::Text standing = raft::story::standingOf(history_.stateAfter(opening));
+        // The title says who leads before the first action.
+        const bool beginsWithAction =
+            !steps_.empty() && (history_.actionAt(first - 1) || !steps_.front().parts.sending.empty());
+        if (standing.empty() || (opening == first && !steps_.empty()) ||
+            (beginsWithAction && election && !plan_.beginsThere && !plan_.opensThere))
+            return;
+        const bool stays = plan_.beginsThere || opensOnTimers;
+        steps_.insert(steps_.begin(), {opening, {words_.say(standing)}, {.rank = stays ? 0U : 1U, .isRoutine = true}});
+    }
+
+    /// An election or a command would otherwise be seen under the text of the step before it.
+    void findLeadIns() {
+        for (std::size_t i = 0; i < steps_.size(); ++i) {
+            raft::EventIndex from = i == 0 ? plan_.from : steps_[i - 1].events;
+            for (const raft::EventIndex events : plan_.unticked)
+                from = events < steps_[i].events ? std::max(from, events) : from;
+            // A video that opens on a commit has to show the commands on their way.
+            const bool hasWay = i > 0 || !steps_[i].parts.sending.empty();
+            leadIns_.push_back(hasWay ? leadInsOf(steps_[i], from, timeline_, words_) : LeadIns());
+        }
+    }
+
+    /// A text does not outlast the next turning point.
+    void findEnds() {
+        const auto findEnd = [this](raft::EventIndex events, int marks) {
+            const auto end =
+                std::find_if(firstNewsFrom(news_.events, events), news_.events.cend(),
+                             [&](const News& each) { return (history_.record(each.event).marks & marks) != 0; });
+            raft::EventIndex& until = ends_[events] = end == news_.events.end() ? raft::kNoEvent : end->event;
+            for (const raft::EventIndex each : plan_.unticked)
+                until = each > events ? std::min(until, each - 1) : until;
+        };
+        for (std::size_t i = 0; i < steps_.size(); ++i) {
+            for (const LeadIn& each : leadIns_[i])
+                findEnd(each.events, kCaptionEnds & ~raft::mark::kStepDown);
+            findEnd(steps_[i].events, kCaptionEnds | raft::mark::kAction |
+                                          (hasCandidateAfter(history_, steps_[i].events) ? 0 : raft::mark::kElection));
+        }
+    }
+
+    /// Makes the beats of a step, as far as it is not cut.
+    void addBeats(ScriptStep step, const LeadIns& leadIns) {
+        std::string& text = step.text.main;
+        if (step.has(Cut::explanation) || step.has(Cut::details))
+            text = step.has(Cut::explanation) ? step.parts.shortest
+                   : step.parts.brief.empty() ? text
+                                              : step.parts.brief;
+        step.text.before.clear();
+        bool isShown = false;
+        for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
+            if (each.isAside && step.has(Cut::aside)) {
+                beats_.back().until = std::min(beats_.back().until, each.events - 1);
+            } else if (step.isReworded || each.text == text) {
+                beats_.push_back({each.events, step.text, ends_.at(each.events), std::exchange(isShown, true)});
+            } else {
+                beats_.push_back({each.events, {each.text, {}, step.text.before}, ends_.at(each.events)});
+                step.text.before = raft::sideBySide(step.text.before, each.text);
+                if (text.starts_with(each.text))
+                    text.erase(0, text.find_first_not_of(' ', each.text.size()));
+            }
+        }
+        beats_.push_back({step.events, step.text, ends_.at(step.events), isShown});
+        told_.push_back(std::move(step));
+    }
+
+    /// False for what leads to a step that is cut or unticked. It must not play under the text before that step.
+    [[nodiscard]] bool isPlayed(raft::EventIndex event) const {
+        const auto next = std::partition_point(steps_.begin(), steps_.end(),
+                                               [event](const ScriptStep& each) { return each.events <= event; });
+        const auto isAhead = [&](raft::EventIndex unticked) { return event < unticked && unticked < next->events; };
+        return next == steps_.end() || (!next->has(Cut::way) && !next->has(Cut::step) &&
+                                        std::none_of(plan_.unticked.begin(), plan_.unticked.end(), isAhead));
+    }
+
+    /// A video that ends on a commit goes on under that text, until the followers have heard of it.
+    void addAfterplay() {
+        constexpr int kOtherMatters =
+            kCaptionEnds | raft::mark::kElection | raft::mark::kAction | raft::mark::kClient | raft::mark::kDeleted;
+        Beat last = beats_.back();
+        if (last.events == 0 || last.events != steps_.back().events ||
+            (history_.record(last.events - 1).marks & raft::mark::kCommit) == 0)
+            return;
+        for (auto each = firstNewsFrom(news_.events, last.events); each != news_.events.end(); ++each) {
+            if (each->event >= last.until || (history_.record(each->event).marks & kOtherMatters) != 0)
+                break;
+            last.events = each->event + 1;
+        }
+        last.goesOn = true;
+        if (last.events > beats_.back().events)
+            beats_.push_back(std::move(last));
+    }
+
+    void arrange() {
+        beats_.clear();
+        told_.clear();
+        for (std::size_t i = 0; i < steps_.size(); ++i) {
+            if (!steps_[i].has(Cut::step))
+                addBeats(steps_[i], beats_.empty() && steps_[i].parts.sending.empty() ? LeadIns() : leadIns_[i]);
+        }
+        addAfterplay();
+        std::vector<News> played;
+        std::copy_if(news_.events.begin(), news_.events.end(), std::back_inserter(played),
+                     [this](const News& each) { return isPlayed(each.event); });
+        // The video cuts to its next text, rather than go on without one.
+        for (std::size_t i = 0; i + 1 < beats_.size(); ++i)
+            beats_[i].way = {history_, played, beats_[i].events, std::min(beats_[i].until, beats_[i + 1].events),
+                             showsTimers_};
+    }
+
+    // ---- Timing.
+    /// Counts this share of the time in which the run plays under a text as reading time.
+    void setStills(double share, double times = 1) {
+        double read = 0;
+        for (std::size_t i = 0; i < beats_.size(); ++i) {
+            Beat& beat = beats_[i];
+            const double reading = readingTimeOf(beat.text);
+            const bool isStep = std::any_of(told_.begin(), told_.end(),
+                                            [&](const ScriptStep& each) { return each.events == beat.events; });
+            const bool stays = i + 1 < beats_.size() && beats_[i + 1].goesOn;
+            if (isStep)
+                beat.still = times * std::max(kStill, reading - read - share * beat.moves);
+            else
+                beat.still = stays ? 0 : std::max(0.0, reading - read - beat.moves);
+            read = stays ? read + beat.still + beat.moves : 0;
+        }
+        beats_.back().still = std::max(beats_.back().still, kLastStill);
+    }
+    /// Gives each way between two texts at most this many seconds, and lets the reading go on meanwhile.
+    void hurry(double most) {
+        setMoves(beats_, plan_, kSlowMessages, most);
+        setStills(1);
+    }
+    bool fits() {
+        arrange();
+        hurry(kBriefMove);
+        return lengthOf(beats_, plan_) <= plan_.longest;
+    }
+
+    /// Cuts until the video is short enough. Then it takes back the cuts for which there is time after all.
+    void fit() {
+        struct Possible {
+            std::pair<int, std::size_t> order;
+            ScriptStep* step;
+            Cut cut;
+        };
+        std::vector<Possible> all;
+        for (ScriptStep& step : steps_) {
+            for (const Cut cut : step.parts.rank == 0 ? std::vector<Cut>() : cutsOf(step))
+                all.push_back({{roundOf(cut, step), step.parts.rank}, &step, cut});
+        }
+        std::stable_sort(all.begin(), all.end(),
+                         [](const Possible& a, const Possible& b) { return a.order < b.order; });
+        std::size_t made = 0;
+        for (; made < all.size() && !fits() && (told_.size() > 1 || all[made].cut != Cut::step); ++made)
+            all[made].step->cuts.insert(all[made].cut);
+        // A step can need one that was cut after it.
+        for (bool hasGap = false; made-- > 0;) {
+            const auto [order, step, cut] = all[made];
+            if (cut == Cut::step ? hasGap : step->has(Cut::step))
+                continue;
+            step->cuts.erase(cut);
+            if (!fits())
+                step->cuts.insert(cut);
+            hasGap = hasGap || step->has(Cut::step);
+        }
+    }
+
+    void giveTimes() {
+        setMoves(beats_, plan_, plan_.speed.value_or(kSlowMessages));
+        setStills(kUsualOverlap);
+        if (plan_.speed)
+            return;
+        if (const double length = lengthOf(beats_, plan_); length > plan_.longest)
+            reachLength(beats_, plan_, plan_.longest, {kBriefMove, kLongestMove}, [this](double most) { hurry(most); });
+        else if (length < plan_.shortest)
+            reachLength(beats_, plan_, plan_.shortest, {1, 1 + plan_.shortest - length},
+                        [this](double times) { setStills(kUsualOverlap, times); });
+        // A picture that stands still for the whole of a long text looks broken, so its messages take that time.
+        for (Beat& beat : beats_) {
+            const double spare = std::min(beat.still - kLongStill, beat.way.secondsAt(kCrawlingMessages) - beat.moves);
+            beat.still -= std::max(0.0, spare);
+            beat.moves += std::max(0.0, spare);
+        }
+    }
+
+    // ---- The frames.
+    /// The speed at which a beat's way fills its time.
+    [[nodiscard]] double speedOf(const Beat& beat) const {
+        constexpr double kFactor = 1.05;
+        double speed = plan_.speed.value_or(kSlowMessages);
+        while (speed > kCrawlingMessages && beat.way.secondsAt(speed) < beat.moves - 1e-6)
+            speed /= kFactor;
+        while (speed < kFastMessages && beat.way.secondsAt(speed) > beat.moves + 1e-6)
+            speed = std::min(kFastMessages, kFactor * speed);
+        return speed;
+    }
+    void play(VideoScript& script) {
+        // Without an author's word about it, a glimpse of a later moment would be taken for the beginning.
+        raft::EventIndex moment = plan_.opensThere ? plan_.preview : beats_.front().events;
+        std::string standing;
+        if (!plan_.opensThere && moment > plan_.from && history_.actionAt(moment - 1) != nullptr) {
+            moment = firstAlike(history_, plan_.from, moment - 1);
+            standing = words_.say(raft::firstSentenceOf(raft::story::standingOf(history_.stateAfter(moment))));
+        }
+        FrameWriter writer(timeline_, script, plan_.rate);
+        if (!writer.open(beats_, plan_, moment, standing))
+            return;
+        for (const Beat& beat : beats_)
+            writer.play(beat, speedOf(beat));
+    }
+
+    raft::Timeline& timeline_;
+    const raft::BranchHistory& history_;
+    const ScriptPlan& plan_;
+    const Words& words_;
+    std::vector<ScriptStep> steps_;
+    /// Whether elections are the subject, and play slowly.
+    bool showsTimers_;
+    /// For each step.
+    std::vector<LeadIns> leadIns_;
+    VideoNews news_;
+    /// For the moment of each text, the last event count at which it is true.
+    std::map<raft::EventIndex, raft::EventIndex> ends_;
+    /// What is left of the steps after their cuts.
+    std::vector<ScriptStep> told_;
+    Beats beats_;
+};
+
+} // namespace
+
+VideoScript scriptOfSteps(raft::Timeline& timeline, const ScriptPlan& plan, const Words& words,
+                          const std::function<bool()>& goesOn) {
+    return StepsScript(timeline, plan, words).script(goesOn);
+}
+
+VideoScript clipOfStep(raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex to, int rate) {
+    // Somebody is talking over a clip, and waits for its end.
+    constexpr double kClipSpeed = 1.0 / 90;
+    constexpr double kShortestClip = 2;
+    constexpr double kLongestClip = 6;
+    const raft::BranchHistory& history = timeline.history();
+    VideoNews news = *newsOf(timeline, from, to, true, {});
+    // What comes before the step's own command or election is left over from the step before.
+    const auto begins = [&history](const News& each) {
+        return (history.record(each.event).marks & (raft::mark::kClient | raft::mark::kElection)) != 0;
+    };
+    if (const auto first = std::find_if(news.events.begin(), news.events.end(), begins); first != news.events.end()) {
+        for (auto each = news.events.begin(); each != first; ++each)
+            news.repeated.insert(wayOf(history.record(each->event)));
+        news.events.erase(news.events.begin(), first);
+    }
+    Beat beat{.events = from, .way = {history, news.events, from, to, true}};
+    double speed = kClipSpeed;
+    while (speed < kFastMessages && beat.way.secondsAt(speed) > kLongestClip)
+        speed *= 1.05;
+    while (speed > kCrawlingMessages && beat.way.secondsAt(speed) < kShortestClip)
+        speed /= 1.05;
+    beat.moves = std::max(1.0 / rate, std::min(kLongestMove, beat.way.secondsAt(speed)));
+    VideoScript script{.frames = {}, .from = from, .to = to, .hidden = std::move(news.repeated)};
+    FrameWriter(timeline, script, rate).play(beat, speed);
+    return script;
+}
+
+} // namespace scene
