@@ -31344,5 +31344,13 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>a change of members</source>
         <translation>eine Änderung der Mitglieder</translation>
     </message>
+    <message>
+        <source>%1 is from an earlier term, so its commit waits for a new entry.</source>
+        <translation>%1 stammt aus einem früheren Term, also wartet sein Commit auf einen neuen Eintrag.</translation>
+    </message>
+    <message>
+        <source>%1 compete for votes.</source>
+        <translation>%1 werben um Stimmen.</translation>
+    </message>
 </context>
 </TS>

@@ -31312,5 +31312,13 @@ Click to go to the event that wrote it.</source>
         <source>a change of members</source>
         <translation>成员变更</translation>
     </message>
+    <message>
+        <source>%1 is from an earlier term, so its commit waits for a new entry.</source>
+        <translation>%1 来自较早的任期，所以要等有新条目才能提交。</translation>
+    </message>
+    <message>
+        <source>%1 compete for votes.</source>
+        <translation>%1 争夺选票。</translation>
+    </message>
 </context>
 </TS>

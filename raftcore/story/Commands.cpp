@@ -279,7 +279,7 @@ void Commands::tellOldTerm(const Telling& telling) {
     oldEntryTerm_ = state.persistent.currentTerm;
     const ServerSet voters = state.configuration.allVoters();
     const std::vector<IndexedEntry> command{{index, open->second.entry}};
-    Text text(QT_TRANSLATE_NOOP("text", "%1 of %2 servers hold %3, but it is from an earlier term."),
+    Text text(kOfEarlierTerm,
               {number(open->second.holders.intersection(voters).size()), number(voters.size()), commandNames(command)});
     addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 can commit it only together with an entry of its own term."),
                         {telling.name()}});

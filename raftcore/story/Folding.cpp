@@ -362,6 +362,12 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
             text.source = kBeginsJointInShort;
         if (text.next.size() > 1 && text.next.front().source == kKeptOnDisk)
             text.next.erase(text.next.begin());
+        const auto isCounted = [&](const Text& each) {
+            return each.source == kReachesOnly && i > 0 &&
+                   std::count(steps[i - 1].text.next.begin(), steps[i - 1].text.next.end(),
+                              Text(kCannotCommit, each.arguments)) > 0;
+        };
+        std::erase_if(text.next, isCounted);
         const bool breaksTie = isVictory(text) && endsWithSplitVote(StepRun(steps).first(i));
         placeFailedElections(text, breaksTie || (i > 0 && steps[i - 1].kind == Kind::noWinner));
         if (breaksTie && hasRandomTimeouts)

@@ -59,6 +59,10 @@ inline constexpr const char* kNotHeld = QT_TRANSLATE_NOOP("text", "The new leade
 inline constexpr const char* kReachesOnly = QT_TRANSLATE_NOOP("text", "%1 can count on only %2 of %3 servers.");
 inline constexpr const char* kHeldUnheard =
     QT_TRANSLATE_NOOP("text", "A majority holds %2, but their answers do not reach %1. So it is not committed.");
+inline constexpr const char* kCannotCommit =
+    QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 servers it cannot commit.");
+inline constexpr const char* kOfEarlierTerm =
+    QT_TRANSLATE_NOOP("text", "%1 of %2 servers hold %3, but it is from an earlier term.");
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
 inline constexpr const char* kOldLeaderRefused =
     QT_TRANSLATE_NOOP("text", "%1 refuses a message of %2, whose term is over.");

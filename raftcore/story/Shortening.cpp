@@ -55,7 +55,8 @@ int importanceOf(Kind kind) {
 static int importanceOf(const StoryStep& step) {
     if (step.text.source == kEndsJoint && step.kind == Kind::detail)
         return importanceOf(Kind::committed);
-    if (step.text.source == kAsksThoughRemoved)
+    // Without these, what follows looks like a fault of the program.
+    if (step.text.source == kAsksThoughRemoved || step.text.source == kOfEarlierTerm)
         return importanceOf(Kind::mistake);
     // Such a rule is at work only because somebody has set it up.
     if (step.kind == Kind::detail && step.text.source != kOldLeaderRefused &&

@@ -90,7 +90,7 @@ static Text powerlessText(const Cluster& cluster, ServerId leader) {
         addSentences(text, shortfallOf(cluster, leader, MessageKind::appendEntries));
         return text;
     }
-    Text text(isFinal ? QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 servers it cannot commit.")
+    Text text(isFinal ? kCannotCommit
                       : QT_TRANSLATE_NOOP(
                             "text", "%1 still leads, but with only %2 of %3 servers it cannot commit new commands."),
               {cluster.nameOf(leader),

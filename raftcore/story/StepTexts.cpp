@@ -116,6 +116,9 @@ Text shortestTextOf(const StoryStep& step) {
         return commitOf(step);
     if (text.source == kBeginsJoint || text.source == kBeginsJointInShort)
         return {kBeginsJointInShort, text.arguments};
+    if (text.source == kOfEarlierTerm)
+        return {QT_TRANSLATE_NOOP("text", "%1 is from an earlier term, so its commit waits for a new entry."),
+                {commandNames(step.commands, Place::atBeginning)}};
     if (text.source == kEndsJoint)
         return text;
     if (step.kind == Kind::leader) {

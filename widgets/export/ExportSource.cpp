@@ -511,7 +511,8 @@ scene::Sheet ExportSource::frame(const scene::VideoScript& video, std::size_t nu
     state.key = &video.samples;
     // Messages that stop in mid-air would seem to belong to the outcome.
     const ExportedStep* last = video.steps.empty() ? nullptr : stepAt(moment(video.steps.back().events));
-    state.hidesMessages = last && last->isOfStory && shown.ending == 0 && shown.events == video.to && shown.isSettled;
+    state.hidesMessages =
+        last && last->isOfStory && shown.ending == 0 && shown.events == video.to && shown.text == video.texts.size();
     scene::SheetLook own = look;
     if (shown.text > 0 && shown.text <= video.views.size())
         own.options.lesson = video.views[shown.text - 1];

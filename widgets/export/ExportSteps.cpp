@@ -91,10 +91,6 @@ void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, cons
                       std::size_t room) {
     if (endsTwice(story, kept))
         story.pop_back();
-    // That the others catch up with a new leader goes without saying.
-    if (story.size() > kMostPanels && story.back().kind == raft::StoryKind::caughtUp &&
-        story[story.size() - 2].kind == raft::StoryKind::leader && !kept.contains(story.back().event))
-        story.pop_back();
     for (const ExportedStep& caption : captions) {
         const bool isStep = std::ranges::count(story, caption.moment.events - 1, &raft::StoryStep::event) > 0;
         room -= !isStep && room > 0 ? 1 : 0;
@@ -223,7 +219,7 @@ scene::StepParts partsOf(const raft::StoryStep& step) {
                            .brief = words.say(raft::briefTextOf(raft::forVideo(step))),
                            .shortest = words.say(raft::shortestTextOf(step))};
     // That a command is sent is not the news then.
-    if (step.kind == raft::StoryKind::stuck && !parts.shortest.empty())
+    if (step.kind == raft::StoryKind::stuck && step.text.source == raft::story::kSent)
         parts.shortest = parts.brief;
     return parts;
 }

@@ -66,14 +66,29 @@ TEST_F(ActedScenes, NoCommandIsSentUnderAnotherStepsText) {
     }
 }
 
-TEST_F(ActedScenes, ARewordedStepKeepsNoneOfTheProgramsWords) {
+TEST_F(ActedScenes, ARewordedVictoryWaitsUntilItIsTrue) {
     open(staleLeader());
     raft::Scenario captioned = staleLeader();
     captioned.bookmarks = {{"main", stepWith("wins term 2").moment.events, "Mine"}};
-    ASSERT_TRUE(has(textsOfGif(), "asks for votes"));
     open(raft::withStory(captioned, {true}));
-    for (const scene::VideoScript video = gif(); const scene::SheetText& text : video.texts)
-        EXPECT_FALSE(has({text.whole()}, "asks for votes"));
+    EXPECT_FALSE(textsWhile([](const raft::Cluster& then) { return then.leader() == 2; }).contains("Mine"));
+    EXPECT_TRUE(has(textsOfGif(), "Mine"));
+}
+
+TEST_F(ActedScenes, TheMessageThatDecidesAStepIsSeenToTravel) {
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(100); ++seed) {
+        open(tests::randomScene(seed));
+        const scene::VideoScript video = gif();
+        const scene::ScriptStep& last = video.steps.back();
+        const raft::EventRecord arrival = history().record(last.events - 1);
+        if (last.has(scene::Cut::way) || (arrival.marks & (raft::mark::kStepDown | raft::mark::kLeader)) == 0 ||
+            arrival.kind != raft::EventKind::deliver)
+            continue;
+        const auto isUnderWay = [&](const scene::VideoFrame& each) {
+            return each.time > history().record(arrival.cause).time && each.time < arrival.time;
+        };
+        EXPECT_GE(std::ranges::count_if(video.frames, isUnderWay), 2) << "seed " << seed;
+    }
 }
 
 TEST_F(ActedScenes, AVideoShortensActionsBeforeItDropsAnExplanation) {

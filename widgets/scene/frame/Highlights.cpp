@@ -55,7 +55,9 @@ raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, raft::Bra
 
 std::string proposedTitle(const std::string& fileName, const raft::Timeline& timeline, raft::EventIndex events,
                           const Words& words) {
-    if (fileName.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_.") != std::string::npos)
+    // "Week 3" is meant as a title, but "B-even-split" is only a file's name.
+    const auto isOfTitle = [](char each) { return each == ' ' || static_cast<unsigned char>(each) > 0x7F; };
+    if (std::any_of(fileName.begin(), fileName.end(), isOfTitle))
         return fileName;
     // Another program's run is best known by its file.
     const auto has = [&](std::uint16_t mark) {

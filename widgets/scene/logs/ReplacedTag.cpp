@@ -53,14 +53,12 @@ std::vector<ReplacedTag> replacedTags(const std::vector<ReplacedCell>& cells, do
         const bool isAlone = tags.empty() && i + 1 == cells.size();
         // A bare number can be taken for a value, so the word "term" comes wherever it has room.
         const std::string whole = words.say({QT_TRANSLATE_NOOP("text", "was term %1"), {raft::number(entry.term)}});
-        if (widthOf(whole) <= (isAlone ? kWidestTag : 1) * span.width) {
-            text = whole;
-            width = widthOf(whole);
-        } else if (const std::string named = words.say({QT_TRANSLATE_NOOP("text", "was %1"), {commands}});
-                   isAlone && !commands.empty() && widthOf(named) <= span.width + 1.2 * cell.width) {
+        if (const std::string named = words.say({QT_TRANSLATE_NOOP("text", "was %1"), {commands}});
+            isAlone && !commands.empty() && widthOf(named) <= span.width + 1.2 * cell.width)
             text = named;
-            width = widthOf(named);
-        }
+        else if (widthOf(whole) <= (isAlone ? kWidestTag : 1) * span.width)
+            text = whole;
+        width = widthOf(text);
         if (width > span.width + 1 && !isAlone)
             text.clear();
         if (text.empty() || (span != cell && width < span.width))

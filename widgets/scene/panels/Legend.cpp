@@ -216,8 +216,8 @@ private:
             return drawEntry(sketch_, cellIn(place), {3, example_.term, state}, example_.command, cellFonts());
         const Rect cell = cellIn(place).moved({0, 6 * unit_});
         const double font = cellFonts().command;
-        drawEntry(sketch_, cell, {3, isForFigure_ ? example_.term : 3}, isForFigure_ ? example_.command : "z=4",
-                  cellFonts());
+        drawEntry(sketch_, cell, {3, isForFigure_ ? example_.term : 3, EntryState::known},
+                  isForFigure_ ? example_.command : "z=4", cellFonts());
         const EntryFact former{3, isForFigure_ ? example_.number : 2, state};
         ReplacedTag tag = replacedTags({{cell, former}}, font, sketch_.measure(), words_).front();
         if (!example_.tag.empty() && sketch_.measure().width(example_.tag, {font, Weight::semiBold}) < tag.place.width)

@@ -31,13 +31,12 @@ void setMoves(Beats& beats, const ScriptPlan& plan, double speed, double most) {
 
 bool FrameWriter::isDue() const { return static_cast<double>(script_.frames.size()) < std::round(due_ * rate_); }
 
-/// Whether a message will end in a cross. A cut link has a mark of its own, and only swallows its messages.
-static bool isCrossedOut(const raft::InFlight& flight, const raft::BranchHistory& history, raft::EventIndex now) {
+static bool getsLost(const raft::InFlight& flight, const raft::BranchHistory& history, raft::EventIndex now) {
     for (raft::EventIndex event = now; event < history.known() && history.record(event).time <= flight.due; ++event) {
         const raft::EventRecord record = history.record(event);
         const bool isDrop = record.kind == raft::EventKind::action && (record.marks & raft::mark::kLoss) != 0;
         if (isDrop || wayOf(record) == MessageWay(flight.cause, flight.message->to))
-            return isDrop || (record.kind == raft::EventKind::lose && flight.fate != raft::LossReason::cut);
+            return isDrop || record.kind == raft::EventKind::lose;
     }
     return false;
 }
@@ -48,7 +47,8 @@ void FrameWriter::addSamples() {
         if (script_.hidden.contains({flight.cause, flight.message->to}) && !flight.message->isClients())
             continue;
         MessageFact fact = messageFact(flight, cluster.now());
-        fact.isLost = isCrossedOut(flight, timeline_.history(), cluster.eventCount());
+        fact.isLost = (isInRows_ || flight.fate != raft::LossReason::cut) &&
+                      getsLost(flight, timeline_.history(), cluster.eventCount());
         const auto isAlike = [&fact](const MessageFact& each) {
             return each.shape == fact.shape && each.isVote == fact.isVote && each.isLost == fact.isLost;
         };
@@ -80,6 +80,7 @@ bool FrameWriter::open(const Beats& beats, const ScriptPlan& plan, raft::EventIn
         script_.frames.resize(kLongestVideo + 1);
         return false;
     }
+    isInRows_ = plan.isInRows;
     timeline_.seek(moment);
     script_.texts.push_back({plan.title, below});
     stay(timeOfTitle(plan), kOpeningSpeed, 0);

@@ -2,6 +2,7 @@
 #include "widgets/scene/sheet/VideoLeadIns.h"
 
 #include "raftcore/history/TimelineCursor.h"
+#include "raftcore/story/Names.h"
 
 #include <algorithm>
 
@@ -42,14 +43,20 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
     }
 }
 
-/// Names the candidate if there is only one until `last`.
+/// Names all who campaign until `last`.
 static std::string textOfCandidacy(const raft::BranchHistory& history, raft::EventIndex candidacy,
                                    raft::EventIndex last, const Words& words) {
     const raft::Cluster then = history.stateAfter(candidacy + 1);
     const raft::Host* host = then.findHost(history.record(candidacy).server);
-    if (!host || host->server.state().role != raft::Role::candidate ||
-        history.previous(last, {raft::mark::kElection}) != candidacy)
+    if (!host || host->server.state().role != raft::Role::candidate)
         return words.say(QT_TRANSLATE_NOOP("text", "An election begins."));
+    raft::ServerSet all;
+    for (auto each = history.previous(last, {raft::mark::kElection}); each && *each >= candidacy;
+         each = history.previous(*each, {raft::mark::kElection}))
+        all.insert(history.record(*each).server);
+    if (all.size() > 1)
+        return words.say({QT_TRANSLATE_NOOP("text", "%1 compete for votes."),
+                          {raft::story::serverNames(all, history.stateAfter(last))}});
     return words.say({history.record(candidacy).kind == raft::EventKind::deliver
                           ? QT_TRANSLATE_NOOP("text", "%1 asks for votes.")
                           : QT_TRANSLATE_NOOP("text", "%1 times out, and asks for votes."),

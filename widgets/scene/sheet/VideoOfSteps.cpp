@@ -172,6 +172,10 @@ private:
         for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
             if (each.isAside && step.has(Cut::aside)) {
                 beats_.back().until = std::min(beats_.back().until, each.events - 1);
+            } else if (step.isReworded && each.text != step.parts.sending) {
+                // The author's words may only be true in the end.
+                beats_.push_back({each.events, {each.text}, ends_.at(each.events)});
+                isShown = false;
             } else if (step.isReworded || each.text == text) {
                 beats_.push_back({each.events, step.text, ends_.at(each.events), std::exchange(isShown, true)});
             } else {
@@ -224,9 +228,12 @@ private:
         std::copy_if(news_.events.begin(), news_.events.end(), std::back_inserter(played),
                      [this](const News& each) { return isPlayed(each.event); });
         // The video cuts to its next text, rather than go on without one.
-        for (std::size_t i = 0; i + 1 < beats_.size(); ++i)
-            beats_[i].way = {history_, played, beats_[i].events, std::min(beats_[i].until, beats_[i + 1].events),
-                             showsTimers_};
+        for (std::size_t i = 0; i + 1 < beats_.size(); ++i) {
+            Beat& beat = beats_[i];
+            beat.way = {history_, played, beat.events, std::min(beat.until, beats_[i + 1].events - 1) + 1,
+                        showsTimers_};
+            beat.way.stopAt(beat.until);
+        }
     }
 
     // ---- Timing.

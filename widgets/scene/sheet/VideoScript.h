@@ -46,7 +46,7 @@ struct ScriptStep {
     raft::EventIndex events = 0;
     SheetText text{};
     StepParts parts{};
-    /// Whether the author's text stands for all of the program's words, also those on the way to it.
+    /// Whether its text is the author's. That also stands for the sending of its commands.
     bool isReworded = false;
     std::set<Cut> cuts{};
 
@@ -64,6 +64,8 @@ struct ScriptPlan {
     /// Whether the user has chosen that moment. Otherwise only a video of captions opens with it.
     bool opensThere = false;
     std::string title;
+    /// Whether the servers stand in rows, where a message that a partition stops ends in a cross.
+    bool isInRows = false;
     /// Frames per second.
     int rate = 30;
     /// The minimum and maximum length in seconds, if no speed is set.

@@ -3,6 +3,8 @@
 
 #include "widgets/scene/sheet/VideoNews.h"
 
+#include <algorithm>
+
 // What plays between two moments of a video. Messages that change something travel slowly, and the rest passes at once.
 
 namespace scene {
@@ -18,6 +20,8 @@ public:
     VideoWay(const raft::BranchHistory& history, const std::vector<News>& news, raft::EventIndex from,
              raft::EventIndex to, bool showsTimers = false);
 
+    /// The message of the next event still travels, but does not arrive.
+    void stopAt(raft::EventIndex events) { end_ = std::min(end_, events); }
     [[nodiscard]] raft::EventIndex end() const { return end_; }
     [[nodiscard]] double secondsAt(double speed) const;
     /// The time in the run after this many seconds.

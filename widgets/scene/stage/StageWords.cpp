@@ -661,11 +661,13 @@ std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number
                               : words.say({QT_TRANSLATE_NOOP("text", "old %1 of %2, new %3 of %4"),
                                            {std::to_string(side.outgoing), std::to_string(side.allOutgoing),
                                             std::to_string(side.voters), all}});
+    const std::string running =
+        words.say({QT_TRANSLATE_NOOP("text", "%1 of %2 running"), {std::to_string(side.running), all}});
     if (side.decides)
-        return {words.say(QT_TRANSLATE_NOOP("text", "majority")), count};
+        return {words.say(QT_TRANSLATE_NOOP("text", "majority")),
+                side.running < side.voters && side.allOutgoing == 0 ? running : count};
     if (side.couldDecide)
-        return {words.say(QT_TRANSLATE_NOOP("text", "no majority")),
-                words.say({QT_TRANSLATE_NOOP("text", "%1 of %2 running"), {std::to_string(side.running), all}})};
+        return {words.say(QT_TRANSLATE_NOOP("text", "no majority")), running};
     const bool isMinority = side.voters * 2 < side.all && side.outgoing * 2 <= side.allOutgoing;
     return {words.say(isMinority ? QT_TRANSLATE_NOOP("text", "minority") : QT_TRANSLATE_NOOP("text", "no majority")),
             count};
