@@ -29352,10 +29352,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 fragt, ob er gewinnen könnte, und behält solange seinen Term.</translation>
     </message>
     <message>
-        <source>%1 asks for votes in term %2, but cannot win.</source>
-        <translation>%1 bittet in Term %2 um Stimmen, kann aber nicht gewinnen.</translation>
-    </message>
-    <message>
         <source>%1 asks for votes.</source>
         <translation>%1 bittet um Stimmen.</translation>
     </message>
@@ -29551,10 +29547,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 is committed a second time.</source>
         <translation>%1 ist ein zweites Mal committet.</translation>
-    </message>
-    <message>
-        <source>%1 refuses a message of %2, whose term is over.</source>
-        <translation>%1 lehnt eine Nachricht von %2 ab, dessen Term vorbei ist.</translation>
     </message>
     <message>
         <source>At the start, %1 leads term %2.</source>
@@ -31351,6 +31343,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 compete for votes.</source>
         <translation>%1 werben um Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 refuses a message of %2, because its own term is higher.</source>
+        <translation>%1 lehnt eine Nachricht von %2 ab, weil sein eigener Term höher ist.</translation>
+    </message>
+    <message>
+        <source>%1 has reached term %2 by now, while %3 still leads term %4.</source>
+        <translation>%1 ist inzwischen in Term %2, während %3 noch Term %4 führt.</translation>
     </message>
 </context>
 </TS>

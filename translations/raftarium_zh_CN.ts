@@ -29320,10 +29320,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 询问自己能否当选，任期暂时不变。</translation>
     </message>
     <message>
-        <source>%1 asks for votes in term %2, but cannot win.</source>
-        <translation>%1 在任期 %2 请求投票，但无法获胜。</translation>
-    </message>
-    <message>
         <source>%1 asks for votes.</source>
         <translation>%1 请求投票。</translation>
     </message>
@@ -29519,10 +29515,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 is committed a second time.</source>
         <translation>%1 第二次被提交。</translation>
-    </message>
-    <message>
-        <source>%1 refuses a message of %2, whose term is over.</source>
-        <translation>%1 拒绝 %2 的消息，因为后者的任期已经结束。</translation>
     </message>
     <message>
         <source>At the start, %1 leads term %2.</source>
@@ -31319,6 +31311,14 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 compete for votes.</source>
         <translation>%1 争夺选票。</translation>
+    </message>
+    <message>
+        <source>%1 refuses a message of %2, because its own term is higher.</source>
+        <translation>%1 拒绝了 %2 的消息，因为它自己的任期更高。</translation>
+    </message>
+    <message>
+        <source>%1 has reached term %2 by now, while %3 still leads term %4.</source>
+        <translation>%1 现在已到任期 %2，而 %3 仍是任期 %4 的领导者。</translation>
     </message>
 </context>
 </TS>

@@ -119,6 +119,14 @@ static bool isRemoved(const Telling& telling) {
            std::none_of(hosts.begin(), hosts.end(), knowsMore);
 }
 
+bool isOvertaken(const Cluster& cluster, const ServerState& candidate) {
+    const ServerSet reached = reachOf(cluster, candidate.id, MessageKind::requestVote);
+    return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), [&](const Host& host) {
+        return reached.contains(host.id()) &&
+               host.server.state().persistent.currentTerm > candidate.persistent.currentTerm;
+    });
+}
+
 void Elections::campaign(const Telling& telling, const Seen& before) {
     const ServerId id = telling.host->id();
     const Term term = telling.state().persistent.currentTerm;
@@ -137,6 +145,8 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
         if (isByHand || (attempts_ == 0 && !isPreVoteTold_ && !ignored_.contains(id)))
             telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id});
         isPreVoteTold_ = true;
+    } else if (!isByHand && isPredictable(telling.cluster) && isOvertaken(telling.cluster, telling.state())) {
+        return;
     } else if (attempts_ > 0 && term <= term_) {
         if (isByHand || (term == term_ && candidates_.size() == 1 && attempts_ <= 2))
             telling.tellOfHost(StoryKind::election, kAsksForVotesToo, {number(term)});

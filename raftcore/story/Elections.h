@@ -61,4 +61,7 @@ private:
     ServerSet refused_;
 };
 
+/// Whether a candidate's term is over before it begins, because a server within reach has a higher one.
+bool isOvertaken(const Cluster& cluster, const ServerState& candidate);
+
 } // namespace raft::story

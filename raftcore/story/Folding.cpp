@@ -319,7 +319,7 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
         // The refusal of an old leader's message is only how it hears of the new term.
         const bool isPart = isRepair(run.back()) || (run.back().kind == Kind::detail && next.kind == Kind::stepsDown);
         // A candidate that has just caught up begins something new.
-        return isPart && next.text.source != kHearsOfTermFrom &&
+        return isPart && (next.text.source != kHearsOfTermFrom || run.back().kind != Kind::caughtUp) &&
                (isRepair(next) || (next.kind == Kind::detail && next.text.source == kOldLeaderRefused)) &&
                next.time - run.back().time < kSoon && !(run.size() == 1 && run.front().kind == Kind::lost);
     };

@@ -31,7 +31,7 @@ inline constexpr const char* kDiskForgets =
 inline constexpr const char* kTransfers = QT_TRANSLATE_NOOP("text", "%1 begins to transfer its leadership to %2.");
 inline constexpr const char* kHearsNoLeader =
     QT_TRANSLATE_NOOP("text", "%1 hears from no leader, and asks for votes in term %2.");
-inline constexpr const char* kCannotWin = QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2, but cannot win.");
+inline constexpr const char* kCannotWin = QT_TRANSLATE_NOOP("text", "%1 asks for votes, but cannot win.");
 inline constexpr const char* kWinsWithVote = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.");
 inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3.");
 inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down.");
@@ -65,7 +65,7 @@ inline constexpr const char* kOfEarlierTerm =
     QT_TRANSLATE_NOOP("text", "%1 of %2 servers hold %3, but it is from an earlier term.");
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
 inline constexpr const char* kOldLeaderRefused =
-    QT_TRANSLATE_NOOP("text", "%1 refuses a message of %2, whose term is over.");
+    QT_TRANSLATE_NOOP("text", "%1 refuses a message of %2, because its own term is higher.");
 inline constexpr const char* kOneCommitted = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and it is committed.");
 inline constexpr const char* kSomeCommitted =
     QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and they are committed.");

@@ -143,6 +143,21 @@ static Text uncountedText(const Cluster& cluster) {
                    QT_TRANSLATE_NOOP("text", "The learners %1 do not count."), {serverNames(learners, cluster)});
 }
 
+/// The attempts of a server that was cut off are told once, so this says where they have led.
+static Text higherTermText(const Cluster& cluster) {
+    const ServerId leader = knownLeader(cluster);
+    if (leader == 0 || !isPredictable(cluster))
+        return {};
+    const auto termOf = [&cluster](ServerId id) { return cluster.server(id).persistent.currentTerm; };
+    ServerId ahead = leader;
+    for (const ServerId id : reachOf(cluster, leader, MessageKind::appendEntries))
+        ahead = termOf(id) > termOf(ahead) ? id : ahead;
+    if (ahead == leader)
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "%1 has reached term %2 by now, while %3 still leads term %4."),
+            {cluster.nameOf(ahead), number(termOf(ahead)), cluster.nameOf(leader), number(termOf(leader))}};
+}
+
 void Narrator::observeAction(const Telling& telling) {
     tellAction(telling);
     StoryStep* step = telling.actionStep();
@@ -152,6 +167,8 @@ void Narrator::observeAction(const Telling& telling) {
         return;
     if (isFault || (marks & (mark::kStart | mark::kHeal)) != 0)
         elections_.forgetFailures();
+    if ((marks & mark::kHeal) != 0)
+        addSentences(step->text, higherTermText(telling.cluster));
     const Prospect now = prospectOf(telling.cluster);
     const bool isHarmless = isFault && !step->isMinor && now == Prospect::leaderHasMajority;
     // A timeout or a change of members has steps of its own for that.

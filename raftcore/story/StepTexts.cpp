@@ -78,8 +78,6 @@ StoryStep forVideo(StoryStep step) {
     } else if (tellsSendingAndCommit(step)) {
         step.text.next.insert(step.text.next.begin(), commitOf(step));
         step.text.source = kSent;
-    } else if (step.text.source == kCannotWin) {
-        step.text.source = QT_TRANSLATE_NOOP("text", "%1 asks for votes, but cannot win.");
     }
     return step;
 }

@@ -18,7 +18,7 @@ Text firstSentenceOf(Text text);
 Text briefTextOf(const StoryStep& step);
 
 /// The step in the words of a video. That tells a timeout at its own moment, and has two sentences for a command and
-/// its commit. It names no term that goes on rising under the text.
+/// its commit.
 StoryStep forVideo(StoryStep step);
 
 /// Whether the first sentence of a folded step says that commands are sent and committed.

@@ -60,6 +60,8 @@ struct StoryStep {
 
     /// Whether it is what an action has led to, rather than a part of the way there.
     [[nodiscard]] bool isOutcome() const;
+    /// Whether somebody does something in it.
+    [[nodiscard]] bool isAction() const { return kind == StoryKind::action || kind == StoryKind::command; }
 };
 
 } // namespace raft

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/ExportSteps.h"
 
+#include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/Folding.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Shortening.h"
 #include "raftcore/story/StepTexts.h"
 #include "raftcore/story/StoryBook.h"
+#include "widgets/export/MentionedSteps.h"
 #include "widgets/scene/frame/Highlights.h"
 #include "widgets/text/Catalogue.h"
 
@@ -98,105 +100,6 @@ void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, cons
     raft::shortenForPictures(story, room, kept);
 }
 
-constexpr std::size_t kMostMissing = 3;
-
-using Missing = std::vector<const raft::StoryStep*>;
-
-/// Of many steps without a picture, only the actions and the last leader are named.
-Missing worthNaming(Missing missing, const raft::StoryStep& next) {
-    using Kind = raft::StoryKind;
-    const auto isLeader = [](const raft::StoryStep* each) { return each->kind == Kind::leader; };
-    const auto last = std::find_if(missing.rbegin(), missing.rend(), isLeader);
-    const raft::StoryStep* leader = last == missing.rend() ? nullptr : *last;
-    if (missing.size() > kMostMissing)
-        std::erase_if(missing, [&](const auto* each) { return each != leader && isLeader(each); });
-    if (missing.size() > kMostMissing)
-        std::erase_if(missing, [&](const auto* each) { return each != leader && each->kind != Kind::action; });
-    if (missing.size() > kMostMissing + 1)
-        std::erase_if(missing, [&](const auto* each) { return each != leader; });
-    // How things stand names the leader, if there is one.
-    if (next.kind == Kind::standing && !next.text.arguments.empty() && !missing.empty() && missing.back() == leader)
-        missing.pop_back();
-    return missing;
-}
-
-/// Lets the text of a step begin with those before it.
-void addMentions(const Missing& missing, const raft::StoryStep& step, ExportedStep& listed) {
-    if (missing.empty() || listed.isCaption)
-        return;
-    raft::Text text;
-    for (const raft::StoryStep* each : missing)
-        raft::addSentences(text, raft::mentionOf(*each, step, missing.size() == 1));
-    raft::addSentences(text, raft::briefTextOf(step));
-    listed.text = pictureWords().say(text);
-}
-
-/// A video has time for a few words at the step's own moment.
-void proposeInPassing(const raft::StoryStep& step, const raft::StoryStep& next, ExportedStep& listed) {
-    if (listed.isCaption)
-        return;
-    listed.text = pictureWords().say(raft::mentionOf(step, next, false));
-    listed.parts = {.rank = 1, .isRoutine = true, .shortest = listed.text};
-    listed.isProposed = true;
-}
-
-ExportedStep& listingOf(const raft::StoryStep& step, raft::BranchId branch, ExportedSteps& steps) {
-    return *std::ranges::find(steps, raft::Moment{branch, step.event + 1, 0}, &ExportedStep::moment);
-}
-
-/// Actions and new leaders must not vanish between two pictures. So those that had no room are named, unless the author
-/// has decided about them.
-void addMissingSteps(ExportSource& source, raft::BranchId branch, const Story& story, StepsFor use,
-                     ExportedSteps& steps) {
-    using Kind = raft::StoryKind;
-    Missing missing;
-    bool hasBegun = false;
-    bool hasPicture = false;
-    for (const raft::StoryStep& step : story) {
-        ExportedStep& listed = listingOf(step, branch, steps);
-        // The proposal for a video is made without the author's ticks.
-        const std::optional<bool> tick = use == StepsFor::video ? std::nullopt : source.tickAt(listed.moment);
-        // What an unticked picture would have mentioned gets its place.
-        if (tick == false && listed.isProposed && !missing.empty()) {
-            const raft::StoryStep& heir = *missing.back();
-            missing.pop_back();
-            listingOf(heir, branch, steps).isProposed = true;
-            addMentions(worthNaming(std::exchange(missing, {}), heir), heir, listingOf(heir, branch, steps));
-        }
-        if (!tick.value_or(listed.isProposed)) {
-            const bool isKept = raft::commandDuring(story, static_cast<std::size_t>(&step - story.data())) ||
-                                !raft::shortestTextOf(step).empty() ||
-                                (step.kind == Kind::committed && missing.size() < kMostMissing);
-            if (!tick && (step.kind == Kind::action || step.kind == Kind::command || (isKept && hasBegun)))
-                missing.push_back(&step);
-            hasBegun = hasBegun || !missing.empty();
-            continue;
-        }
-        // Before "The change is committed", a command would be taken for that change. It waits for the next picture.
-        Missing later;
-        if (step.kind == Kind::configuration && &step != &story.back() && use != StepsFor::video) {
-            const auto isArrival = [](const raft::StoryStep* each) { return each->kind == Kind::command; };
-            std::ranges::copy_if(missing, std::back_inserter(later), isArrival);
-            std::erase_if(missing, isArrival);
-        }
-        // A figure that opens on a leader's crash shows no crown.
-        if (const raft::StoryStep& first = story.front();
-            !std::exchange(hasPicture, true) && use == StepsFor::figure && first.kind == Kind::leader &&
-            &first != &step && step.text.source == raft::story::kCrashes &&
-            step.servers.front() == first.servers.front() && !source.tickAt(listingOf(first, branch, steps).moment))
-            missing.insert(missing.begin(), &first);
-        missing = worthNaming(missing, step);
-        if (use == StepsFor::video) {
-            for (const raft::StoryStep* each : missing)
-                proposeInPassing(*each, step, listingOf(*each, branch, steps));
-        } else {
-            addMentions(missing, step, listed);
-        }
-        missing = std::move(later);
-        hasBegun = true;
-    }
-}
-
 /// If a video is short of time, the outcome is a better end than how things stand after it.
 void letOutcomeEnd(const Story& story, raft::BranchId branch, ExportedSteps& steps) {
     if (!endsTwice(story, {}))
@@ -218,6 +121,8 @@ scene::StepParts partsOf(const raft::StoryStep& step) {
                            .stepDown = words.say(raft::stepDownOf(raft::forVideo(step))),
                            .brief = words.say(raft::briefTextOf(raft::forVideo(step))),
                            .shortest = words.say(raft::shortestTextOf(step))};
+    if (step.kind == raft::StoryKind::detail)
+        parts.shortest.clear();
     // That a command is sent is not the news then.
     if (step.kind == raft::StoryKind::stuck && step.text.source == raft::story::kSent)
         parts.shortest = parts.brief;
@@ -282,13 +187,15 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
                 parts.shortest = parts.brief;
         } else if (proposes) {
             listed->parts = partsOf(step);
+            // One more panel could make all of them narrower, so it stays the beginning of the next one's text.
+            listed->isProposed = use != StepsFor::figure || ranks.contains(step.event) || !step.isAction();
         }
         listed->isStanding = step.kind == raft::StoryKind::standing && !listed->isCaption;
         listed->isOfStory = proposes || !listed->isCaption;
         listed->isTurn = proposes && step.event == turn;
     }
     if (proposes)
-        addMissingSteps(source, branch, story, use, steps);
+        mentionMissingSteps(source, branch, story, use, steps);
     if (use == StepsFor::video)
         letOutcomeEnd(story, branch, steps);
     std::ranges::stable_sort(steps, {}, [](const ExportedStep& each) { return each.moment.events; });
@@ -300,8 +207,12 @@ double sizeOfScene(ExportSource& source, raft::BranchId branch) {
     const auto [from, to] = exportedPartOf(source, branch);
     const raft::BranchHistory& history = source.timeline().history(branch);
     double actions = 0;
-    for (const raft::PlacedAction& placed : history.actions())
-        actions += placed.event >= from && placed.event < to ? 1 : 0;
+    for (const raft::PlacedAction& placed : history.actions()) {
+        // The window turns this on by itself, together with the first change of members.
+        const auto* options = placed.action.as<raft::action::SetOptions>();
+        const bool isByHand = !options || !options->jointConsensus;
+        actions += isByHand && placed.event >= from && placed.event < to ? 1 : 0;
+    }
     // Each further action gets a step, and one for what it leads to.
     const double steps = kUsualSteps + 2 * std::max(0.0, actions - kUsualActions);
     return std::min(steps, static_cast<double>(raft::mostProposedSteps(history.stateAfter(to)))) / kUsualSteps;

@@ -95,7 +95,6 @@ scene::ScriptPlan proposedPlan(ExportSource& source, const ExportSettings& setti
     plan.preview = source.preview();
     plan.opensThere = settings.preview.has_value();
     plan.title = source.title();
-    plan.isInRows = source.layout() == scene::Layout::rows;
     plan.speed = settings.speed;
     plan.namesAll = hasOnlyCaptions(source) && !settings.videoContent;
     if (settings.length)

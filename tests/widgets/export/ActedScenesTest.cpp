@@ -221,6 +221,33 @@ TEST_F(ActedScenes, WhatAnUntickedPanelHasMentionedGetsItsPlace) {
     EXPECT_EQ(texts(StepsFor::figure).front(), "A client sends x=1 to S3.");
 }
 
+TEST_F(ActedScenes, TheRisingTermOfAnIsolatedServerIsSeenAndTold) {
+    act(R"({"at": 300, "do": "partition", "groups": [[1]]}, {"at": 1000, "do": "healAll"})", 130);
+    EXPECT_TRUE(has(texts(), "The network heals. S1 has reached term 4 by now, while S3 still leads term 1."))
+        << raft::listOf(texts(), "\n");
+    const scene::VideoScript video = gif();
+    std::map<raft::Term, int> frames;
+    for (std::size_t frame = 0; frame < video.frames.size(); ++frame) {
+        if (const auto messages = factsOf(video, frame).messages;
+            !messages.empty() && messages.front().shape == scene::MessageShape::requestVote)
+            ++frames[messages.front().term];
+    }
+    for (const raft::Term term : {2U, 3U, 4U})
+        EXPECT_GE(frames[term], 4) << term;
+}
+
+TEST_F(ActedScenes, ARewordedActionWithoutAPanelBeginsTheNextOne) {
+    act(write(300, "x=1") + R"(, {"when": {"held": 1}, "do": "stop", "server": 3}, )" + write(700, "x=2") +
+            R"(, {"at": 900, "do": "restart", "server": 3})",
+        110);
+    const std::size_t panels = texts(StepsFor::figure).size();
+    raft::Scenario captioned = run_;
+    captioned.bookmarks = {{"main", stepWith("sends x=1").moment.events, "Mine."}};
+    open(raft::withStory(captioned, {true}));
+    EXPECT_EQ(texts(StepsFor::figure).size(), panels);
+    EXPECT_TRUE(has(texts(StepsFor::figure), "Mine. S3 crashes."));
+}
+
 TEST(CaptionDetails, VotersAreNotVotes) {
     EXPECT_FALSE(scene::detailsIn("2 of 3 voters are up.").votes);
     EXPECT_TRUE(scene::detailsIn("The voters have voted.").votes);

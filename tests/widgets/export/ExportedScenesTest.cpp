@@ -199,7 +199,7 @@ TEST_F(StepsOfExports, TheLastMessageOfACrashedLeaderIsNeitherAStepNorDrawnAsLos
             {"do": "timeout", "server": 5}], "ends": {"main": 120}})")
              .value());
 
-    EXPECT_FALSE(has(texts(), "whose term is over"));
+    EXPECT_FALSE(has(texts(), "its own term is higher"));
     EXPECT_EQ(std::ranges::count(arrowsOfStep("S3 crashes"), true, &scene::FigureArrow::isLost), 0);
     const auto isDenial = [](const scene::FigureArrow& each) { return each.message.message->isDenial(); };
     EXPECT_EQ(std::ranges::count_if(arrowsOfStep("gets no vote from S1 and S2"), isDenial), 2);
@@ -293,7 +293,7 @@ TEST_F(StepsOfExports, TheEndOfAJointPhaseIsToldOnce) {
     settings_.videoContent = VideoContent::story;
     settings_.length = 22;
     open(run_);
-    EXPECT_TRUE(has(textsOfGif(), "appends the new one")) << "also if there is no time for its step";
+    EXPECT_TRUE(has(textsOfGif(), "The change is committed")) << "that stays if time is short";
 }
 
 TEST_F(StepsOfExports, FaultsOfTwoKindsGetATitleThatNamesBoth) {

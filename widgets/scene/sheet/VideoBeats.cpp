@@ -47,8 +47,7 @@ void FrameWriter::addSamples() {
         if (script_.hidden.contains({flight.cause, flight.message->to}) && !flight.message->isClients())
             continue;
         MessageFact fact = messageFact(flight, cluster.now());
-        fact.isLost = (isInRows_ || flight.fate != raft::LossReason::cut) &&
-                      getsLost(flight, timeline_.history(), cluster.eventCount());
+        fact.isLost = getsLost(flight, timeline_.history(), cluster.eventCount());
         const auto isAlike = [&fact](const MessageFact& each) {
             return each.shape == fact.shape && each.isVote == fact.isVote && each.isLost == fact.isLost;
         };
@@ -80,7 +79,6 @@ bool FrameWriter::open(const Beats& beats, const ScriptPlan& plan, raft::EventIn
         script_.frames.resize(kLongestVideo + 1);
         return false;
     }
-    isInRows_ = plan.isInRows;
     timeline_.seek(moment);
     script_.texts.push_back({plan.title, below});
     stay(timeOfTitle(plan), kOpeningSpeed, 0);
@@ -105,11 +103,7 @@ void FrameWriter::play(const Beat& beat, double speed) {
     while (isDue()) {
         const double at = std::max(0.0, static_cast<double>(script_.frames.size()) / rate_ - begin);
         const bool hasSkipped = skips > 1e-6 && at >= beat.moves * kBeginning;
-        if (const raft::Time time = beat.way.timeAfter(hasSkipped ? at + skips : at, speed);
-            time > timeline_.moment().time)
-            timeline_.seekTime(time, 0);
-        if (timeline_.moment().events > beat.way.end())
-            timeline_.seek(beat.way.end());
+        beat.way.goTo(hasSkipped ? at + skips : at, speed, timeline_);
         addFrame(speed);
         // What has faded out must not come back.
         script_.frames.back().isSettled = hasSettled && timeline_.moment().events == beat.events;

@@ -75,7 +75,6 @@ private:
     raft::Timeline& timeline_;
     VideoScript& script_;
     int rate_;
-    bool isInRows_ = false;
     /// How many seconds the frames should take so far.
     double due_ = 0;
 };

@@ -2,7 +2,7 @@
 #include "widgets/scene/sheet/VideoLeadIns.h"
 
 #include "raftcore/history/TimelineCursor.h"
-#include "raftcore/story/Names.h"
+#include "raftcore/story/Elections.h"
 
 #include <algorithm>
 
@@ -43,20 +43,35 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
     }
 }
 
-/// Names all who campaign until `last`.
-static std::string textOfCandidacy(const raft::BranchHistory& history, raft::EventIndex candidacy,
-                                   raft::EventIndex last, const Words& words) {
+/// The timeouts from `from` on, before `end`, that can lead anywhere.
+static std::vector<raft::EventIndex> candidaciesIn(const raft::BranchHistory& history, raft::EventIndex from,
+                                                   raft::EventIndex end) {
+    constexpr std::size_t kMostLookedAt = 20;
+    std::vector<raft::EventIndex> found;
+    for (auto each = history.previous(end, {raft::mark::kElection});
+         each && *each >= from && found.size() < kMostLookedAt;
+         each = history.previous(*each, {raft::mark::kElection})) {
+        const raft::Cluster then = history.stateAfter(*each + 1);
+        const raft::Host* host = then.findHost(history.record(*each).server);
+        if (!host || then.hasGuests() || !raft::story::isOvertaken(then, host->server.state()))
+            found.insert(found.begin(), *each);
+    }
+    return found;
+}
+
+static std::string textOfCandidacies(const raft::BranchHistory& history,
+                                     const std::vector<raft::EventIndex>& candidacies, const Words& words) {
+    const raft::EventIndex candidacy = candidacies.front();
     const raft::Cluster then = history.stateAfter(candidacy + 1);
     const raft::Host* host = then.findHost(history.record(candidacy).server);
     if (!host || host->server.state().role != raft::Role::candidate)
         return words.say(QT_TRANSLATE_NOOP("text", "An election begins."));
     raft::ServerSet all;
-    for (auto each = history.previous(last, {raft::mark::kElection}); each && *each >= candidacy;
-         each = history.previous(*each, {raft::mark::kElection}))
-        all.insert(history.record(*each).server);
+    for (const raft::EventIndex each : candidacies)
+        all.insert(history.record(each).server);
     if (all.size() > 1)
         return words.say({QT_TRANSLATE_NOOP("text", "%1 compete for votes."),
-                          {raft::story::serverNames(all, history.stateAfter(last))}});
+                          {raft::story::serverNames(all, history.stateAfter(candidacies.back()))}});
     return words.say({history.record(candidacy).kind == raft::EventKind::deliver
                           ? QT_TRANSLATE_NOOP("text", "%1 asks for votes.")
                           : QT_TRANSLATE_NOOP("text", "%1 times out, and asks for votes."),
@@ -78,9 +93,9 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     if (const auto command = firstMarked(history, from, last, raft::mark::kClient);
         command && !step.parts.sending.empty())
         texts.push_back({*command + 1, step.parts.sending});
-    else if (const auto candidacy = firstMarked(history, from, last, raft::mark::kElection);
-             candidacy && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
-        texts.push_back({*candidacy + 1, textOfCandidacy(history, *candidacy, last, words)});
+    else if (const auto candidacies = candidaciesIn(history, from, last);
+             !candidacies.empty() && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
+        texts.push_back({candidacies.front() + 1, textOfCandidacies(history, candidacies, words)});
     else
         addRepair(timeline, from, last, words, texts);
     if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});

@@ -51,7 +51,10 @@ namespace {
 
 class NewsFinder {
 public:
-    NewsFinder(const raft::BranchHistory& history, raft::EventIndex from) : history_(history), from_(from) {}
+    NewsFinder(const raft::BranchHistory& history, raft::EventIndex from, bool isOfSteps)
+        : history_(history)
+        , from_(from)
+        , isOfSteps_(isOfSteps) {}
 
     /// The first message that each broken link swallows shows what the fault means. A reply needs its request.
     void noteSwallowed(const raft::EventRecord& record, const raft::Message& lost) {
@@ -72,6 +75,9 @@ public:
         const bool isAction = record.kind == raft::EventKind::action;
         if (isAction)
             seen_.clear();
+        // Each attempt of a candidate is seen to fail.
+        if (isOfSteps_ && (record.marks & raft::mark::kElection) != 0)
+            std::erase_if(seen_, [&record](const auto& each) { return std::get<1>(each) == record.server; });
         // An event that changes nothing is worth showing once: a lost or refused message, a late duplicate.
         const bool isInteresting = (record.marks & raft::mark::kInteresting) != 0;
         const bool isFirst = isMessage && isInteresting && !isTooLate &&
@@ -91,6 +97,7 @@ public:
 private:
     const raft::BranchHistory& history_;
     raft::EventIndex from_;
+    bool isOfSteps_;
     /// Messages since the last action that changed nothing: how they ended, their senders and their receivers.
     std::set<std::tuple<raft::EventKind, raft::ServerId, raft::ServerId>> seen_;
     VideoNews found_;
@@ -100,7 +107,7 @@ private:
 
 std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex to, bool isOfSteps,
                                 const std::function<bool()>& goesOn) {
-    NewsFinder finder(timeline.history(), from);
+    NewsFinder finder(timeline.history(), from, isOfSteps);
     raft::TimelineCursor cursor(timeline);
     cursor.seek(timeline.branch(), from);
     for (raft::EventIndex event = from; event < to; ++event) {

@@ -231,7 +231,7 @@ private:
         for (std::size_t i = 0; i + 1 < beats_.size(); ++i) {
             Beat& beat = beats_[i];
             beat.way = {history_, played, beat.events, std::min(beat.until, beats_[i + 1].events - 1) + 1,
-                        showsTimers_};
+                        showsTimers_ ? VideoWay::Timers::watched : VideoWay::Timers::seen};
             beat.way.stopAt(beat.until);
         }
     }
@@ -378,7 +378,7 @@ VideoScript clipOfStep(raft::Timeline& timeline, raft::EventIndex from, raft::Ev
             news.repeated.insert(wayOf(history.record(each->event)));
         news.events.erase(news.events.begin(), first);
     }
-    Beat beat{.events = from, .way = {history, news.events, from, to, true}};
+    Beat beat{.events = from, .way = {history, news.events, from, to, VideoWay::Timers::watched}};
     double speed = kClipSpeed;
     while (speed < kFastMessages && beat.way.secondsAt(speed) > kLongestClip)
         speed *= 1.05;

@@ -64,8 +64,6 @@ struct ScriptPlan {
     /// Whether the user has chosen that moment. Otherwise only a video of captions opens with it.
     bool opensThere = false;
     std::string title;
-    /// Whether the servers stand in rows, where a message that a partition stops ends in a cross.
-    bool isInRows = false;
     /// Frames per second.
     int rate = 30;
     /// The minimum and maximum length in seconds, if no speed is set.

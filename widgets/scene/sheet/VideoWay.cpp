@@ -6,12 +6,14 @@
 
 namespace scene {
 
-/// How long a period in which nothing new happens takes, in seconds, and the same while timers are watched.
+/// How long a period in which nothing new happens takes, in seconds, and the same before a timeout.
 static constexpr double kSkipped = 0.25;
-static constexpr double kTimersRunDown = 2.5;
+static constexpr double kTimersSeen = 1;
+static constexpr double kTimersWatched = 2.5;
+static constexpr double kLossSeen = 1;
 
 VideoWay::VideoWay(const raft::BranchHistory& history, const std::vector<News>& news, raft::EventIndex from,
-                   raft::EventIndex to, bool showsTimers)
+                   raft::EventIndex to, Timers timers)
     : end_(to) {
     raft::Time done = history.timeAfter(from);
     std::vector<News> between;
@@ -20,9 +22,16 @@ VideoWay::VideoWay(const raft::BranchHistory& history, const std::vector<News>& 
     std::stable_sort(between.begin(), between.end(), [](const News& a, const News& b) { return a.from < b.from; });
     for (const News& each : between) {
         const bool isTimeout = (history.record(each.event).marks & raft::mark::kElection) != 0;
-        if (each.from > done)
-            pieces_.push_back({done, each.from, showsTimers && isTimeout ? kTimersRunDown : kSkipped});
+        if (each.from > done && (!isTimeout || timers == Timers::skipped))
+            pieces_.push_back({done, each.from, kSkipped});
+        else if (each.from > done)
+            pieces_.push_back({done, each.from, timers == Timers::seen ? kTimersSeen : kTimersWatched, true});
         done = std::max(done, each.from);
+        const raft::EventRecord record = history.record(each.event);
+        // A broken link loses its messages in no time. So the picture stops while they are there.
+        if (timers != Timers::skipped && record.kind == raft::EventKind::lose && each.from == each.to &&
+            each.to == done && record.cause >= from && (pieces_.empty() || pieces_.back().events != record.cause + 1))
+            pieces_.push_back({done, done, kLossSeen, true, record.cause + 1});
         if (each.to > done)
             pieces_.push_back({std::exchange(done, each.to), each.to});
     }
@@ -32,7 +41,8 @@ VideoWay::VideoWay(const raft::BranchHistory& history, const std::vector<News>& 
 
 double VideoWay::Piece::secondsAt(double speed) const {
     const double seconds = static_cast<double>(to - from) / 1e6 / speed;
-    return std::min(seconds, longest.value_or(seconds));
+    const double most = longest.value_or(seconds) * (followsSpeed ? kSlowMessages / speed : 1);
+    return events ? most : std::min(seconds, most);
 }
 
 double VideoWay::secondsAt(double speed) const {
@@ -42,14 +52,24 @@ double VideoWay::secondsAt(double speed) const {
     return seconds;
 }
 
-raft::Time VideoWay::timeAfter(double seconds, double speed) const {
+void VideoWay::goTo(double seconds, double speed, raft::Timeline& timeline) const {
+    raft::Time time = pieces_.empty() ? 0 : pieces_.back().to;
     for (const Piece& piece : pieces_) {
         const double takes = piece.secondsAt(speed);
-        if (seconds < takes)
-            return piece.from + static_cast<raft::Time>(seconds / takes * static_cast<double>(piece.to - piece.from));
+        if (seconds < takes && piece.events) {
+            timeline.seek(std::min(*piece.events, end_));
+            return;
+        }
+        if (seconds < takes) {
+            time = piece.from + static_cast<raft::Time>(seconds / takes * static_cast<double>(piece.to - piece.from));
+            break;
+        }
         seconds -= takes;
     }
-    return pieces_.empty() ? 0 : pieces_.back().to;
+    if (time > timeline.moment().time)
+        timeline.seekTime(time, 0);
+    if (timeline.moment().events > end_)
+        timeline.seek(end_);
 }
 
 } // namespace scene

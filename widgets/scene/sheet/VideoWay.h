@@ -16,16 +16,22 @@ inline constexpr double kFastMessages = 1.0 / 20;
 class VideoWay {
 public:
     VideoWay() = default;
-    /// Between two event counts. With `showsTimers`, the wait before a timeout is long enough to watch.
+    /// How long the wait before a timeout takes.
+    enum class Timers : std::uint8_t {
+        skipped,
+        seen,    ///< about as long as a message
+        watched, ///< where elections are the subject
+    };
+
+    /// Between two event counts.
     VideoWay(const raft::BranchHistory& history, const std::vector<News>& news, raft::EventIndex from,
-             raft::EventIndex to, bool showsTimers = false);
+             raft::EventIndex to, Timers timers = Timers::skipped);
 
     /// The message of the next event still travels, but does not arrive.
     void stopAt(raft::EventIndex events) { end_ = std::min(end_, events); }
-    [[nodiscard]] raft::EventIndex end() const { return end_; }
     [[nodiscard]] double secondsAt(double speed) const;
-    /// The time in the run after this many seconds.
-    [[nodiscard]] raft::Time timeAfter(double seconds, double speed) const;
+    /// Moves on to the moment after this many seconds.
+    void goTo(double seconds, double speed, raft::Timeline& timeline) const;
 
 private:
     /// A stretch in which messages travel, or nothing new happens.
@@ -34,6 +40,10 @@ private:
         raft::Time to = 0;
         /// The most seconds that it takes; none if messages travel.
         std::optional<double> longest{};
+        /// Whether its limit is meant for slow messages, and changes with their speed.
+        bool followsSpeed = false;
+        /// The event count at which it stands still for all that time; none if the run goes on.
+        std::optional<raft::EventIndex> events{};
 
         [[nodiscard]] double secondsAt(double speed) const;
     };

@@ -457,6 +457,16 @@ private:
         return text.empty() ? text : canvas_.words.say({QT_TRANSLATE_NOOP("text", "Blocked: %1"), {text}});
     }
 
+    /// A key has one sample for entries that are known to be committed, whether they are applied or not.
+    [[nodiscard]] bool hasEntry(EntryState look) const {
+        const auto isSo = [look](const EntryFact& each) {
+            return (each.state == EntryState::applied ? EntryState::known : each.state) == look;
+        };
+        return std::any_of(facts_.servers.begin(), facts_.servers.end(), [&](const ServerFact& each) {
+            return std::any_of(each.tail.begin(), each.tail.end(), isSo);
+        });
+    }
+
     /// At the right end of the foot, as much as there is room for behind `from`.
     void drawEntryKey(double from) {
         const raft::Log& log = logs_.longest();
@@ -469,14 +479,18 @@ private:
             at.x = left >= from ? left : at.x;
             return left >= from;
         };
+        // Where room is short, the looks that the logs have come first.
+        auto key = kEntryKey;
+        std::stable_partition(key.begin(), key.end(), [this](const auto& each) { return hasEntry(each.first); });
         std::size_t count = 0;
-        while (count < kEntryKey.size() && takeRoom(canvas_.words.say(kEntryKey[count].second), sample))
+        while (count < key.size() && takeRoom(canvas_.words.say(key[count].second), sample))
             ++count;
+        key = count == key.size() ? kEntryKey : key;
         words_.show({});
         if (const std::string fields = canvas_.words.say(kEntryFields);
             count == kEntryKey.size() && takeRoom(fields, 0))
             at.x = write(fields, at, rows_.foot.right(), plain_, theme_.soft);
-        for (const auto& [state, name] : std::span(kEntryKey).first(count)) {
+        for (const auto& [state, name] : std::span(key).first(count)) {
             drawEntry(words_, around(at + Point{plain_.size / 2, 0}, 0.9 * plain_.size, plain_.size),
                       {1, log.termAt(log.baseIndex() + 1), state}, {}, {});
             at.x = write(canvas_.words.say(name), at + Point{sample, 0}, rows_.foot.right(), plain_, theme_.soft);

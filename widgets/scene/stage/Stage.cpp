@@ -373,6 +373,10 @@ private:
         for (const DrawnMessage& drawn : drawn_) {
             sketch.show(messageId(drawn.fact->id));
             drawMessage(sketch, *drawn.fact, drawn.pose);
+            // In a recording, nobody can ask why it vanishes.
+            if (frame_.options.isRecording && !facts_.hasArrows && !layout_.rows && !drawn.fact->isClients &&
+                drawn.fact->queued == 0 && frame_.cluster.network().isCut(drawn.fact->from, drawn.fact->to))
+                drawCross(sketch, drawn.route.at(std::max(0.5, drawn.part)));
             if (drawn.count > 1)
                 drawCount(sketch, drawn);
         }
@@ -422,9 +426,13 @@ private:
             drawMessage(sketch, loss.message, drawn->pose);
         }
         sketch.fade(std::min(1.0, 2 * (1 - loss.faded)));
-        const double size = layout_.sizes.glyph * (layout_.rows ? 0.7 : 1);
-        sketch.cross(drawn->pose.center, size * 0.3, {canvas_.theme.danger, size * 0.12, {}});
+        drawCross(sketch, drawn->pose.center);
         sketch.fade(1);
+    }
+
+    void drawCross(Sketch& sketch, Point center) const {
+        const double size = layout_.sizes.glyph * (layout_.rows ? 0.7 : 1);
+        sketch.cross(center, size * 0.3, {canvas_.theme.danger, size * 0.12, {}});
     }
 
     void addLinkHits(std::vector<HitShape>& hits) const {

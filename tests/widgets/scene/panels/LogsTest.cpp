@@ -186,7 +186,7 @@ TEST_F(LogsTest, TheTagOfALostEntryCoversNoOtherEntry) {
     const Rect cell = bounds(*picture.hitShape(entryId(1, 1)));
     EXPECT_NEAR(bounds(*lost).center().y, cell.center().y, 0.5);
     EXPECT_GT(bounds(*lost).left(), cell.right());
-    EXPECT_NE(allTexts(picture).find("|was term 1|"), std::string::npos) << allTexts(picture);
+    EXPECT_NE(allTexts(picture).find("|was x=3|"), std::string::npos) << allTexts(picture);
 }
 
 TEST_F(LogsTest, CellsNarrowBeforeTheFirstEntryScrollsAway) {

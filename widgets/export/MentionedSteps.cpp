@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/export/MentionedSteps.h"
+
+#include "raftcore/story/Names.h"
+#include "raftcore/story/Shortening.h"
+#include "raftcore/story/StepTexts.h"
+#include "widgets/text/Catalogue.h"
+
+#include <algorithm>
+
+namespace raftarium {
+
+ExportedStep& listingOf(const raft::StoryStep& step, raft::BranchId branch, ExportedSteps& steps) {
+    return *std::ranges::find(steps, raft::Moment{branch, step.event + 1, 0}, &ExportedStep::moment);
+}
+
+namespace {
+
+constexpr std::size_t kMostMissing = 3;
+
+using Missing = std::vector<const raft::StoryStep*>;
+
+/// Of many steps without a picture, only the actions and the last leader are named.
+Missing worthNaming(Missing missing, const raft::StoryStep& next) {
+    using Kind = raft::StoryKind;
+    const auto isLeader = [](const raft::StoryStep* each) { return each->kind == Kind::leader; };
+    const auto last = std::find_if(missing.rbegin(), missing.rend(), isLeader);
+    const raft::StoryStep* leader = last == missing.rend() ? nullptr : *last;
+    if (missing.size() > kMostMissing)
+        std::erase_if(missing, [&](const auto* each) { return each != leader && isLeader(each); });
+    if (missing.size() > kMostMissing)
+        std::erase_if(missing, [&](const auto* each) { return each != leader && each->kind != Kind::action; });
+    if (missing.size() > kMostMissing + 1)
+        std::erase_if(missing, [&](const auto* each) { return each != leader; });
+    // How things stand names the leader, if there is one.
+    if (next.kind == Kind::standing && !next.text.arguments.empty() && !missing.empty() && missing.back() == leader)
+        missing.pop_back();
+    return missing;
+}
+
+class Mentioner {
+public:
+    Mentioner(ExportSource& source, raft::BranchId branch, const std::vector<raft::StoryStep>& story, StepsFor use,
+              ExportedSteps& steps)
+        : source_(source)
+        , branch_(branch)
+        , story_(story)
+        , use_(use)
+        , steps_(steps) {}
+
+    void mentionAll() {
+        bool hasBegun = false;
+        for (const raft::StoryStep& step : story_) {
+            const ExportedStep& listed = listing(step);
+            // The proposal for a video is made without the author's ticks.
+            const std::optional<bool> tick = use_ == StepsFor::video ? std::nullopt : source_.tickAt(listed.moment);
+            // What an unticked picture would have mentioned gets its place.
+            if (tick == false && listed.isProposed && !missing_.empty()) {
+                const raft::StoryStep& heir = *missing_.back();
+                missing_.pop_back();
+                listing(heir).isProposed = true;
+                addPicture(heir);
+            }
+            const bool isShown = tick.value_or(listed.isProposed);
+            if (isShown)
+                addPicture(step);
+            else if (!tick && (listed.isCaption || mustBeNamed(step, hasBegun)))
+                missing_.push_back(&step);
+            hasBegun = hasBegun || isShown || !missing_.empty();
+        }
+        showCaptionsNotIn({});
+    }
+
+private:
+    using Kind = raft::StoryKind;
+
+    ExportedStep& listing(const raft::StoryStep& step) { return listingOf(step, branch_, steps_); }
+
+    [[nodiscard]] bool mustBeNamed(const raft::StoryStep& step, bool hasBegun) const {
+        const bool isKept = raft::commandDuring(story_, static_cast<std::size_t>(&step - story_.data())) ||
+                            !raft::shortestTextOf(step).empty() ||
+                            (step.kind == Kind::committed && missing_.size() < kMostMissing);
+        return step.isAction() || (isKept && hasBegun);
+    }
+
+    /// An author's words that no other text takes in need a picture of their own.
+    void showCaptionsNotIn(const Missing& named) {
+        for (const raft::StoryStep* each : missing_) {
+            if (listing(*each).isCaption && std::ranges::count(named, each) == 0)
+                listing(*each).isProposed = true;
+        }
+    }
+
+    void addPicture(const raft::StoryStep& step) {
+        // Before "The change is committed", a command would be taken for that change. It waits for the next picture.
+        Missing later;
+        if (step.kind == Kind::configuration && &step != &story_.back() && use_ != StepsFor::video) {
+            const auto isArrival = [](const raft::StoryStep* each) { return each->kind == Kind::command; };
+            std::ranges::copy_if(missing_, std::back_inserter(later), isArrival);
+            std::erase_if(missing_, isArrival);
+        }
+        // A figure that opens on a leader's crash shows no crown.
+        if (const raft::StoryStep& first = story_.front();
+            !std::exchange(hasPicture_, true) && use_ == StepsFor::figure && first.kind == Kind::leader &&
+            &first != &step && step.text.source == raft::story::kCrashes &&
+            step.servers.front() == first.servers.front() && !source_.tickAt(listing(first).moment))
+            missing_.insert(missing_.begin(), &first);
+        const bool takesThem = use_ == StepsFor::video || !listing(step).isCaption;
+        const Missing named = takesThem ? worthNaming(missing_, step) : Missing();
+        showCaptionsNotIn(named);
+        if (use_ == StepsFor::video)
+            proposeInPassing(named, step);
+        else if (!named.empty())
+            beginWith(named, step);
+        missing_ = std::move(later);
+    }
+
+    void beginWith(const Missing& named, const raft::StoryStep& step) {
+        std::string said;
+        raft::Text text;
+        for (const raft::StoryStep* each : named) {
+            if (listing(*each).isCaption)
+                said = raft::sideBySide(raft::sideBySide(said, pictureWords().say(std::exchange(text, {}))),
+                                        listing(*each).text);
+            else
+                raft::addSentences(text, raft::mentionOf(*each, step, named.size() == 1));
+        }
+        raft::addSentences(text, raft::briefTextOf(step));
+        raft::addSentences(text,
+                           raft::majorityOf(step, source_.timeline().history(branch_).stateAfter(step.event + 1)));
+        listing(step).text = raft::sideBySide(said, pictureWords().say(text));
+    }
+
+    /// A video has time for a few words at each step's own moment.
+    void proposeInPassing(const Missing& named, const raft::StoryStep& next) {
+        for (const raft::StoryStep* each : named) {
+            ExportedStep& listed = listing(*each);
+            listed.text = pictureWords().say(raft::mentionOf(*each, next, false));
+            listed.parts = {.rank = 1, .isRoutine = true, .shortest = each->kind == Kind::detail ? "" : listed.text};
+            listed.isProposed = true;
+        }
+    }
+
+    ExportSource& source_;
+    raft::BranchId branch_;
+    const std::vector<raft::StoryStep>& story_;
+    StepsFor use_;
+    ExportedSteps& steps_;
+    /// Since the last picture.
+    Missing missing_;
+    bool hasPicture_ = false;
+};
+
+} // namespace
+
+void mentionMissingSteps(ExportSource& source, raft::BranchId branch, const std::vector<raft::StoryStep>& story,
+                         StepsFor use, ExportedSteps& steps) {
+    Mentioner(source, branch, story, use, steps).mentionAll();
+}
+
+} // namespace raftarium
