@@ -31189,10 +31189,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Dieses Lesen ging über das Log.</translation>
     </message>
     <message>
-        <source>%1 can never commit that: another entry %2 is already committed.</source>
-        <translation>%1 kann das nie committen: Ein anderer Eintrag %2 ist schon committet.</translation>
-    </message>
-    <message>
         <source>Random timeouts have broken the tie.</source>
         <translation>Zufällige Timeouts haben das Patt aufgelöst.</translation>
     </message>
@@ -31351,6 +31347,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 has reached term %2 by now, while %3 still leads term %4.</source>
         <translation>%1 ist inzwischen in Term %2, während %3 noch Term %4 führt.</translation>
+    </message>
+    <message>
+        <source>%1 can never commit that: index %2 has another, committed entry.</source>
+        <translation>%1 kann das nie committen: An Index %2 ist ein anderer Eintrag committet.</translation>
+    </message>
+    <message>
+        <source>The client gets no answer.</source>
+        <translation>Der Client bekommt keine Antwort.</translation>
+    </message>
+    <message>
+        <source>A write without an answer can still be committed</source>
+        <translation>Auch ein Schreiben ohne Antwort kann noch committet werden</translation>
+    </message>
+    <message>
+        <source>The logs of %1 do not match, so %2 tries an earlier index.</source>
+        <translation>Die Logs von %1 passen nicht, also versucht %2 einen früheren Index.</translation>
     </message>
 </context>
 </TS>

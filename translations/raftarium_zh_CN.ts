@@ -31157,10 +31157,6 @@ Click to go to the event that wrote it.</source>
         <translation>这次读取经过了日志。</translation>
     </message>
     <message>
-        <source>%1 can never commit that: another entry %2 is already committed.</source>
-        <translation>%1 永远无法提交它：另一个条目 %2 已经提交。</translation>
-    </message>
-    <message>
         <source>Random timeouts have broken the tie.</source>
         <translation>随机超时打破了僵局。</translation>
     </message>
@@ -31319,6 +31315,22 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 has reached term %2 by now, while %3 still leads term %4.</source>
         <translation>%1 现在已到任期 %2，而 %3 仍是任期 %4 的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 can never commit that: index %2 has another, committed entry.</source>
+        <translation>%1 永远无法提交它：索引 %2 处已提交了另一个条目。</translation>
+    </message>
+    <message>
+        <source>The client gets no answer.</source>
+        <translation>客户端得不到回复。</translation>
+    </message>
+    <message>
+        <source>A write without an answer can still be committed</source>
+        <translation>没有得到回复的写入仍可能被提交</translation>
+    </message>
+    <message>
+        <source>The logs of %1 do not match, so %2 tries an earlier index.</source>
+        <translation>%1 的日志都不匹配，于是 %2 尝试更早的索引。</translation>
     </message>
 </context>
 </TS>

@@ -152,7 +152,7 @@ void Commands::tellArrivalOverCommitted(const Telling& telling, Index kept) {
     // In a sound run, this is a leader that has been replaced without knowing it.
     addSentences(text,
                  {telling.isSound
-                      ? QT_TRANSLATE_NOOP("text", "%1 can never commit that: another entry %2 is already committed.")
+                      ? QT_TRANSLATE_NOOP("text", "%1 can never commit that: index %2 has another, committed entry.")
                       : QT_TRANSLATE_NOOP("text", "%1 stores it as entry %2, although another entry %2 is committed."),
                   {telling.name(), number(last)}});
     telling.tell(telling.isSound ? StoryKind::lost : StoryKind::command, std::move(text), {telling.host->id()},
@@ -259,7 +259,8 @@ void Commands::tellOpenAtCrash(const Telling& telling) const {
     }
     if (!step || left.empty() || left.size() > kMostNamed)
         return;
-    step->text.next.insert(step->text.next.begin(), {kStillOpen, {telling.name(), commandNames(left)}});
+    step->text.next.insert(step->text.next.begin(),
+                           {Text(kStillOpen, {telling.name(), commandNames(left)}), Text(kHasNoAnswer)});
     step->commands = std::move(left);
 }
 

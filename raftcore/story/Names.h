@@ -63,6 +63,7 @@ inline constexpr const char* kCannotCommit =
     QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 servers it cannot commit.");
 inline constexpr const char* kOfEarlierTerm =
     QT_TRANSLATE_NOOP("text", "%1 of %2 servers hold %3, but it is from an earlier term.");
+inline constexpr const char* kHasNoAnswer = QT_TRANSLATE_NOOP("text", "The client gets no answer.");
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
 inline constexpr const char* kOldLeaderRefused =
     QT_TRANSLATE_NOOP("text", "%1 refuses a message of %2, because its own term is higher.");

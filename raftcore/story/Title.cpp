@@ -192,6 +192,9 @@ static bool hasMixedFaults(const std::vector<Action>& actions) {
            std::any_of(actions.begin(), actions.end(), isOfNetwork);
 }
 
+/// Whether a leader crashes with commands that it has not committed.
+static bool leavesOpen(const StoryStep& step) { return step.text.source == story::kCrashes && !step.commands.empty(); }
+
 static bool hasOnlyOneCut(const std::vector<Action>& actions) {
     return std::count_if(actions.begin(), actions.end(), disturbs) == 1 &&
            std::find_if(actions.begin(), actions.end(), disturbs)->is<action::Cut>();
@@ -221,6 +224,9 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
     if (run.has(StoryKind::read) &&
         (run.first(StoryKind::read) < nextLeader || run.saying(story::kCrashes) > nextLeader))
         return QT_TRANSLATE_NOOP("text", "Reading from a Raft cluster");
+    if (const auto crash = std::find_if(steps.begin(), steps.end(), leavesOpen);
+        hasMixedFaults(actions) && run.follows(crash, StoryKind::committed))
+        return QT_TRANSLATE_NOOP("text", "A write without an answer can still be committed");
     if (hasMixedFaults(actions))
         return QT_TRANSLATE_NOOP("text", "Raft when servers and links fail");
     if (nextLeader != steps.end() && run.follows(std::next(nextLeader), StoryKind::leader) && hasOnlyOneCut(actions) &&

@@ -56,7 +56,8 @@ static std::size_t lettersOf(const std::string& text) {
     return letters;
 }
 
-raft::Index widthOfLogs(const raft::Cluster& cluster) {
+/// `gap` is the room between two entries, in letters.
+static raft::Index widthOfLogs(const raft::Cluster& cluster, std::size_t gap) {
     constexpr raft::Index kLongestMeasured = 12;
     constexpr std::size_t kLettersOfEntry = 4;
     raft::Index widest = 0;
@@ -64,19 +65,24 @@ raft::Index widthOfLogs(const raft::Cluster& cluster) {
         const raft::Log& log = host.server.state().persistent.log;
         std::size_t letters = kLettersOfEntry;
         for (raft::Index index = log.baseIndex() + 1; index <= std::min(log.lastIndex(), kLongestMeasured); ++index)
-            letters = std::max(letters, lettersOf(scene::shortCommand(log.at(index))));
+            letters = std::max(letters, lettersOf(scene::shortCommand(log.at(index))) + gap);
         widest = std::max(widest, (log.lastIndex() * letters + kLettersOfEntry - 1) / kLettersOfEntry);
     }
     return widest;
 }
 
+raft::Index widthOfLogs(const raft::Cluster& cluster) { return widthOfLogs(cluster, 0); }
+
 /// Whether the ring would show only the ends of the logs, while rows have room for them whole.
 static bool outgrowsRing(const raft::Cluster& end) {
     constexpr std::size_t kMostRows = 7;
     constexpr raft::Index kLongestRow = 16;
-    const raft::Index longest = widthOfLogs(end);
-    return end.clients().empty() && end.hosts().size() <= kMostRows && longest <= kLongestRow &&
-           longest > (end.hosts().size() <= 3 ? 3U : 2U);
+    constexpr raft::Index kMostBesideDisc = 2;
+    const auto isLong = [](const raft::Host& host) {
+        return host.server.state().persistent.log.lastIndex() > kMostBesideDisc;
+    };
+    return end.clients().empty() && end.hosts().size() <= kMostRows && widthOfLogs(end) <= kLongestRow &&
+           (std::ranges::any_of(end.hosts(), isLong) || widthOfLogs(end, 1) > (end.hosts().size() <= 3 ? 3U : 2U));
 }
 
 std::vector<raft::ServerId> sidesTogether(const raft::Cluster& cluster) {

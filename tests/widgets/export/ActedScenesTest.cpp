@@ -248,6 +248,25 @@ TEST_F(ActedScenes, ARewordedActionWithoutAPanelBeginsTheNextOne) {
     EXPECT_TRUE(has(texts(StepsFor::figure), "Mine. S3 crashes."));
 }
 
+TEST_F(ActedScenes, TheLastFrameShowsEveryEntryHoweverLongItsCommand) {
+    for (const int servers : {3, 4, 5}) {
+        for (std::string key = "d"; key.size() <= 9; key += "o") {
+            std::string writes;
+            for (int count = 1; count <= 3; ++count) {
+                writes += (count > 1 ? ", " : "") + write(300 + 10 * count, key + "=" + std::to_string(count));
+                act(writes, 35 * servers, servers);
+                const scene::VideoScript video = gif();
+                const scene::SheetLook look =
+                    source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
+                const scene::Picture stage =
+                    source_->frame(video, video.frames.size() - 1, look).find(scene::Part::stage)->picture;
+                for (raft::ServerId server = 1; server <= static_cast<raft::ServerId>(servers); ++server)
+                    EXPECT_NE(stage.hitShape(scene::entryId(server, 1)), nullptr) << servers << " servers, " << writes;
+            }
+        }
+    }
+}
+
 TEST(CaptionDetails, VotersAreNotVotes) {
     EXPECT_FALSE(scene::detailsIn("2 of 3 voters are up.").votes);
     EXPECT_TRUE(scene::detailsIn("The voters have voted.").votes);

@@ -220,8 +220,11 @@ private:
                   isForFigure_ ? example_.command : "z=4", cellFonts());
         const EntryFact former{3, isForFigure_ ? example_.number : 2, state};
         ReplacedTag tag = replacedTags({{cell, former}}, font, sketch_.measure(), words_).front();
-        if (!example_.tag.empty() && sketch_.measure().width(example_.tag, {font, Weight::semiBold}) < tag.place.width)
+        if (const double width = sketch_.measure().width(example_.tag, {font, Weight::semiBold}) + font / 2;
+            !example_.tag.empty() && width < 1.6 * place.width) {
             tag.text = example_.tag;
+            tag.place.width = std::max(tag.place.width, width);
+        }
         drawTag(sketch_, tag, font);
     }
     void show(const Rect& place, const Badge& badge) const {

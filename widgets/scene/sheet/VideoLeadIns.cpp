@@ -5,6 +5,7 @@
 #include "raftcore/story/Elections.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace scene {
 
@@ -31,16 +32,25 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         return each.reason == raft::Reason::appendRefusedMissing || each.reason == raft::Reason::appendRefusedTerm;
     };
     raft::TimelineCursor cursor(timeline);
+    std::optional<raft::EventIndex> first;
+    raft::ServerId leader = 0;
+    raft::ServerSet refusing;
     for (raft::EventIndex i = std::max(from, last - std::min(last, kFarthest)); i < last; ++i) {
         const raft::Event event = cursor.event(timeline.branch(), i);
         if (!event.message || std::none_of(event.reasons.begin(), event.reasons.end(), isMismatch))
             continue;
-        const raft::Message& refused = *event.message->message;
-        const raft::Text text{QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
-                              {cursor.cluster().nameOf(refused.to), cursor.cluster().nameOf(refused.from)}};
-        texts.push_back({i + 1, words.say(text), true});
-        return;
+        if (!first)
+            std::tie(first, leader) = std::pair(i, event.message->message->from);
+        if (event.message->message->from == leader)
+            refusing.insert(event.message->message->to);
     }
+    if (!first)
+        return;
+    const raft::Text text = raft::story::counted(
+        refusing.size(), QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
+        QT_TRANSLATE_NOOP("text", "The logs of %1 do not match, so %2 tries an earlier index."),
+        {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
+    texts.push_back({*first + 1, words.say(text), true});
 }
 
 /// The timeouts from `from` on, before `end`, that can lead anywhere.

@@ -172,7 +172,7 @@ private:
         for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
             if (each.isAside && step.has(Cut::aside)) {
                 beats_.back().until = std::min(beats_.back().until, each.events - 1);
-            } else if (step.isReworded && each.text != step.parts.sending) {
+            } else if (step.isReworded && each.text != step.parts.sending && each.text != step.parts.stepDown) {
                 // The author's words may only be true in the end.
                 beats_.push_back({each.events, {each.text}, ends_.at(each.events)});
                 isShown = false;

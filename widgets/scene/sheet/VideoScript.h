@@ -46,7 +46,7 @@ struct ScriptStep {
     raft::EventIndex events = 0;
     SheetText text{};
     StepParts parts{};
-    /// Whether its text is the author's. That also stands for the sending of its commands.
+    /// Whether its text is the author's. That also stands for the sentences in `parts`.
     bool isReworded = false;
     std::set<Cut> cuts{};
 

@@ -10,7 +10,7 @@ namespace scene {
 static constexpr double kSkipped = 0.25;
 static constexpr double kTimersSeen = 1;
 static constexpr double kTimersWatched = 2.5;
-static constexpr double kLossSeen = 1;
+static constexpr double kMessageSeen = 1;
 
 VideoWay::VideoWay(const raft::BranchHistory& history, const std::vector<News>& news, raft::EventIndex from,
                    raft::EventIndex to, Timers timers)
@@ -27,11 +27,14 @@ VideoWay::VideoWay(const raft::BranchHistory& history, const std::vector<News>& 
         else if (each.from > done)
             pieces_.push_back({done, each.from, timers == Timers::seen ? kTimersSeen : kTimersWatched, true});
         done = std::max(done, each.from);
+        // A broken link loses its messages in no time, and a server that was paused takes its own in no time. So the
+        // picture stops while they are there.
         const raft::EventRecord record = history.record(each.event);
-        // A broken link loses its messages in no time. So the picture stops while they are there.
-        if (timers != Timers::skipped && record.kind == raft::EventKind::lose && each.from == each.to &&
-            each.to == done && record.cause >= from && (pieces_.empty() || pieces_.back().events != record.cause + 1))
-            pieces_.push_back({done, done, kLossSeen, true, record.cause + 1});
+        const bool isLoss = record.kind == raft::EventKind::lose;
+        const raft::EventIndex shown = isLoss ? record.cause + 1 : each.event;
+        if (timers != Timers::skipped && (isLoss || record.kind == raft::EventKind::deliver) && each.from == each.to &&
+            each.to == done && shown > from && (pieces_.empty() || pieces_.back().events != shown))
+            pieces_.push_back({done, done, kMessageSeen, true, shown});
         if (each.to > done)
             pieces_.push_back({std::exchange(done, each.to), each.to});
     }
