@@ -107,7 +107,9 @@ private:
             const Command* command = log.at(index).command();
             if (command && command->kind != CommandKind::openSession && command->kind != CommandKind::noOp)
                 committed_.emplace(index, log.termAt(index));
-            EXPECT_FALSE(lost_.contains({index, log.termAt(index)})) << "entry " << index << " was called lost";
+            // A leader that deletes entries of its own can put another command into the same place.
+            EXPECT_EQ(std::ranges::count(lost_, IndexedEntry{index, log.at(index)}), 0)
+                << "entry " << index << " was called lost";
         }
         searched_ = log.lastIndex();
     }
@@ -117,7 +119,9 @@ private:
         EXPECT_EQ(tests::falseClaim(text, now), "");
         if (step.kind != StoryKind::violation && step.kind != StoryKind::mistake && !contains(text, "mistake")) {
             static const std::regex jargon("[a-z][A-Z]|%");
-            EXPECT_FALSE(std::regex_search(text, jargon));
+            // An option is named as the user has found it, and explained in the same sentence.
+            static const std::regex option("^\\w+ is turned on:");
+            EXPECT_FALSE(std::regex_search(std::regex_replace(text, option, ""), jargon));
         }
         checkImpossible(step, text, now);
         if (step.kind == StoryKind::leader) {
@@ -134,7 +138,7 @@ private:
         }
         for (const IndexedEntry& each : step.commands) {
             if (step.kind == StoryKind::lost)
-                lost_.emplace(each.index, each.entry.term);
+                lost_.push_back(each);
             if (step.kind == StoryKind::committed)
                 EXPECT_LE(each.index, now.committed().lastIndex());
         }
@@ -181,7 +185,7 @@ private:
     Safety safety_;
     Index searched_ = 0;
     std::multiset<Place> committed_;
-    std::set<Place> lost_;
+    std::vector<IndexedEntry> lost_;
     /// Voter, term and candidate.
     std::set<std::tuple<ServerId, Term, ServerId>> votes_;
 };
