@@ -31364,5 +31364,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The logs of %1 do not match, so %2 tries an earlier index.</source>
         <translation>Die Logs von %1 passen nicht, also versucht %2 einen früheren Index.</translation>
     </message>
+    <message>
+        <source>The vote of %1 decides.</source>
+        <translation>Die Stimme von %1 entscheidet.</translation>
+    </message>
 </context>
 </TS>

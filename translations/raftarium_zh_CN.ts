@@ -31332,5 +31332,9 @@ Click to go to the event that wrote it.</source>
         <source>The logs of %1 do not match, so %2 tries an earlier index.</source>
         <translation>%1 的日志都不匹配，于是 %2 尝试更早的索引。</translation>
     </message>
+    <message>
+        <source>The vote of %1 decides.</source>
+        <translation>%1 的选票起了决定作用。</translation>
+    </message>
 </context>
 </TS>

@@ -219,7 +219,20 @@ static std::vector<IndexedEntry> lackedBy(const Log& candidate, const Log& voter
     return voter.baseIndex() == 0 && voter.lastIndex() <= 2 * kMost ? lacked : std::vector<IndexedEntry>();
 }
 
-static void tellRefusal(const Telling& telling, const ServerSet& ahead) {
+static void tellRefusal(const Telling& telling, ServerSet ahead) {
+    // Those whose answers are still to come would otherwise seem to be on its side.
+    const auto endOf = [](const ServerState& each) {
+        return std::pair(each.persistent.log.lastTerm(), each.persistent.log.lastIndex());
+    };
+    const ServerState& candidate = telling.state();
+    const ServerSet open = reachOf(telling.cluster, candidate.id, MessageKind::requestVote)
+                               .intersection(candidate.configuration.allVoters())
+                               .without(candidate.votesGranted)
+                               .without(candidate.votesDenied);
+    for (const ServerId id : telling.isSound ? open : ServerSet()) {
+        if (endOf(telling.cluster.server(id)) > endOf(candidate))
+            ahead.insert(id);
+    }
     Text text(QT_TRANSLATE_NOOP("text", "%1 gets no vote from %2, because the log of %1 is less up to date."),
               {telling.name(), serverNames(ahead, telling.cluster)});
     const std::vector<IndexedEntry> lacked =

@@ -336,11 +336,16 @@ void placeFailedElections(Text& victory, bool areTold) {
     if (failed == victory.next.end() || !isVictory(victory))
         return;
     // One step tells only one of them.
-    if (!areTold || failed->source == kNoWinnersBefore) {
-        victory.source = failed->source == kNoWinnerBefore ? kWinsAfterFailure : kWinsAfterFailures;
-        victory.arguments.back() = failed->arguments.front();
-    }
+    const Text failures = *failed;
     victory.next.erase(failed);
+    if (areTold && failures.source == kNoWinnerBefore)
+        return;
+    // A single vote is what the election has turned on.
+    if (victory.source == kWinsWithVote || victory.source == kTimesOutWithVote)
+        victory.next.insert(victory.next.begin(),
+                            {QT_TRANSLATE_NOOP("text", "The vote of %1 decides."), {victory.arguments.back()}});
+    victory.source = failures.source == kNoWinnerBefore ? kWinsAfterFailure : kWinsAfterFailures;
+    victory.arguments.back() = failures.arguments.front();
 }
 
 /// Whether these steps end with a split vote, or with the next candidacies that nobody has had a hand in.

@@ -54,13 +54,9 @@ public:
             const ExportedStep& listed = listing(step);
             // The proposal for a video is made without the author's ticks.
             const std::optional<bool> tick = use_ == StepsFor::video ? std::nullopt : source_.tickAt(listed.moment);
-            // What an unticked picture would have mentioned gets its place.
-            if (tick == false && listed.isProposed && !missing_.empty()) {
-                const raft::StoryStep& heir = *missing_.back();
-                missing_.pop_back();
-                listing(heir).isProposed = true;
-                addPicture(heir);
-            }
+            // An unticked picture takes its whole text with it. Only actions wait for the next one.
+            if (tick == false && listed.isProposed)
+                std::erase_if(missing_, [](const raft::StoryStep* each) { return !each->isAction(); });
             const bool isShown = tick.value_or(listed.isProposed);
             if (isShown)
                 addPicture(step);

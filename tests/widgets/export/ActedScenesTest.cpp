@@ -209,7 +209,7 @@ TEST_F(ActedScenes, ALeaderThatIsAboutToBeDeposedIsNotSaidToRecover) {
     EXPECT_FALSE(has(texts(), "reaches a majority again"));
 }
 
-TEST_F(ActedScenes, WhatAnUntickedPanelHasMentionedGetsItsPlace) {
+TEST_F(ActedScenes, AnUntickedPanelLeavesItsActionToTheNextOne) {
     act(write(300, "x=1") + R"(, {"when": {"held": 1}, "do": "stop", "server": 3}, )" + write(700, "x=2") +
             R"(, {"at": 900, "do": "restart", "server": 3})",
         110);
@@ -217,8 +217,10 @@ TEST_F(ActedScenes, WhatAnUntickedPanelHasMentionedGetsItsPlace) {
     ASSERT_TRUE(has({joined.text}, "A client sends x=1 to S3. S3 crashes."));
     raft::StoryChoice choice;
     choice.setTick(source_->timeline(), joined.moment, false);
+    const std::size_t panels = texts(StepsFor::figure).size();
     open(raft::withStory(run_, choice));
-    EXPECT_EQ(texts(StepsFor::figure).front(), "A client sends x=1 to S3.");
+    EXPECT_EQ(texts(StepsFor::figure).size(), panels - 1);
+    EXPECT_TRUE(texts(StepsFor::figure).front().starts_with("A client sends x=1 to S3."));
 }
 
 TEST_F(ActedScenes, TheRisingTermOfAnIsolatedServerIsSeenAndTold) {
@@ -265,6 +267,13 @@ TEST_F(ActedScenes, TheLastFrameShowsEveryEntryHoweverLongItsCommand) {
             }
         }
     }
+}
+
+TEST_F(ActedScenes, ARefusalNamesAllWhoseLogsAreAhead) {
+    act(R"({"at": 300, "do": "partition", "groups": [[5]]}, )" + write(310, "x=1") +
+            R"(, {"at": 400, "do": "healAll"}, {"do": "timeout", "server": 5})",
+        110, 5);
+    EXPECT_TRUE(has(texts(), "no vote from S1, S2, S3 and S4,")) << raft::listOf(texts(), "\n");
 }
 
 TEST(CaptionDetails, VotersAreNotVotes) {

@@ -11,7 +11,7 @@
 #include <map>
 #include <utility>
 
-// The video of a list of steps. A step's words appear one after the other, each at its own moment.
+// The video of a list of steps. A step's words appear one after another, each at its own moment.
 
 namespace scene {
 
@@ -155,8 +155,11 @@ private:
         for (std::size_t i = 0; i < steps_.size(); ++i) {
             for (const LeadIn& each : leadIns_[i])
                 findEnd(each.events, kCaptionEnds & ~raft::mark::kStepDown);
-            findEnd(steps_[i].events, kCaptionEnds | raft::mark::kAction |
-                                          (hasCandidateAfter(history_, steps_[i].events) ? 0 : raft::mark::kElection));
+            // A text about a candidate also holds for its next attempts.
+            const raft::EventIndex events = steps_[i].events;
+            const bool isStepDown = events > 0 && (history_.record(events - 1).marks & raft::mark::kStepDown) != 0;
+            const bool outlastsTimeouts = !isStepDown && hasCandidateAfter(history_, events);
+            findEnd(events, kCaptionEnds | raft::mark::kAction | (outlastsTimeouts ? 0 : raft::mark::kElection));
         }
     }
 
@@ -170,7 +173,7 @@ private:
         step.text.before.clear();
         bool isShown = false;
         for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
-            if (each.isAside && step.has(Cut::aside)) {
+            if (each.isAside && step.has(Cut::aside) && !beats_.empty()) {
                 beats_.back().until = std::min(beats_.back().until, each.events - 1);
             } else if (step.isReworded && each.text != step.parts.sending && each.text != step.parts.stepDown) {
                 // The author's words may only be true in the end.
@@ -222,6 +225,8 @@ private:
         for (std::size_t i = 0; i < steps_.size(); ++i) {
             if (!steps_[i].has(Cut::step))
                 addBeats(steps_[i], beats_.empty() && steps_[i].parts.sending.empty() ? LeadIns() : leadIns_[i]);
+            else if (!beats_.empty())
+                beats_.back().until = std::min(beats_.back().until, steps_[i].events - 1);
         }
         addAfterplay();
         std::vector<News> played;
