@@ -170,6 +170,11 @@ std::vector<Rect> placesAlong(const std::vector<DrawnArrow>& arrows, const Stage
     return places;
 }
 
+Point placeOfLoss(const MessageFact& message, const StageFacts& facts, const StageLayout& layout) {
+    const ArrowLine whole = lineOfArrow(message, facts, layout);
+    return beginningOf(whole, lengthUntilLost(whole, message, facts, layout)).back();
+}
+
 void drawLaneToPartition(Sketch& sketch, const MessageFact& message, const StageFacts& facts, const StageLayout& layout,
                          Color color) {
     const ArrowLine whole = lineOfArrow(message, facts, layout);

@@ -25,6 +25,9 @@ std::vector<Rect> placesAlong(const std::vector<DrawnArrow>& arrows, const Stage
 
 void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const StageLayout& layout);
 
+/// Where the arrow of a lost message would end.
+Point placeOfLoss(const MessageFact& message, const StageFacts& facts, const StageLayout& layout);
+
 /// The lane of a moving message that a partition will stop. It ends in a cross just behind that line.
 void drawLaneToPartition(Sketch& sketch, const MessageFact& message, const StageFacts& facts, const StageLayout& layout,
                          Color color);

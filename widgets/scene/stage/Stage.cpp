@@ -376,7 +376,7 @@ private:
             // In a recording, nobody can ask why it vanishes.
             if (frame_.options.isRecording && !facts_.hasArrows && !layout_.rows && !drawn.fact->isClients &&
                 drawn.fact->queued == 0 && frame_.cluster.network().isCut(drawn.fact->from, drawn.fact->to))
-                drawCross(sketch, drawn.route.at(std::max(0.5, drawn.part)));
+                drawCross(sketch, placeOfLoss(*drawn.fact, facts_, layout_));
             if (drawn.count > 1)
                 drawCount(sketch, drawn);
         }
