@@ -30489,10 +30489,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ihnen fehlt %1.</translation>
     </message>
     <message>
-        <source>Their disks have kept term, vote and log.</source>
-        <translation>Ihre Platten haben Term, Stimme und Log behalten.</translation>
-    </message>
-    <message>
         <source>All servers have the same log.</source>
         <translation>Alle Server haben dasselbe Log.</translation>
     </message>
@@ -31367,6 +31363,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The vote of %1 decides.</source>
         <translation>Die Stimme von %1 entscheidet.</translation>
+    </message>
+    <message>
+        <source>Only now does %1 know of the earlier commit of %2, which has survived.</source>
+        <translation>Erst jetzt weiß %1 vom früheren Commit von %2, der erhalten geblieben ist.</translation>
+    </message>
+    <message>
+        <source>Their disks have kept term, vote and log. They must learn again how much of it is committed.</source>
+        <translation>Ihre Platten haben Term, Stimme und Log behalten. Wie viel davon committet ist, müssen sie neu erfahren.</translation>
     </message>
 </context>
 </TS>

@@ -30457,10 +30457,6 @@ Click to go to the event that wrote it.</source>
         <translation>它们缺少 %1。</translation>
     </message>
     <message>
-        <source>Their disks have kept term, vote and log.</source>
-        <translation>它们的磁盘保留了任期、投票和日志。</translation>
-    </message>
-    <message>
         <source>All servers have the same log.</source>
         <translation>所有服务器的日志都相同。</translation>
     </message>
@@ -31335,6 +31331,14 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The vote of %1 decides.</source>
         <translation>%1 的选票起了决定作用。</translation>
+    </message>
+    <message>
+        <source>Only now does %1 know of the earlier commit of %2, which has survived.</source>
+        <translation>直到现在，%1 才得知 %2 早已提交，而且保留了下来。</translation>
+    </message>
+    <message>
+        <source>Their disks have kept term, vote and log. They must learn again how much of it is committed.</source>
+        <translation>它们的磁盘保留了任期、投票和日志。其中哪些已提交，要重新获知。</translation>
     </message>
 </context>
 </TS>

@@ -57,6 +57,9 @@ void Commands::observe(const Telling& telling) {
         if (isCrash(telling))
             tellOpenAtCrash(telling);
     }
+    if (const auto& hosts = telling.cluster.hosts(); isCrash(telling) && !telling.cluster.hasGuests())
+        isCommitForgotten_ = isCommitForgotten_ ||
+                             std::all_of(hosts.begin(), hosts.end(), [](const Host& host) { return host.stopped; });
     if (telling.cluster.committed().lastIndex() > committed_)
         commit(telling);
     // The last copy can also be on a disk whose write ends, or in a message that is lost.
@@ -331,6 +334,7 @@ void Commands::commit(const Telling& telling) {
     }
     if (!done.empty())
         tellCommitted(telling, std::move(done), hasOldEntries, since);
+    isCommitForgotten_ = false;
     if (!replaced.empty())
         tellLost(telling, replaced, true);
 }
@@ -364,6 +368,20 @@ static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>
         store.apply(*command, index);
     }
     return text;
+}
+
+/// After a crash of all servers, nobody knows of the earlier commits until the next one.
+static Text commitsLearntAgain(const Telling& telling, Index firstNew) {
+    const Log& log = telling.cluster.committed();
+    std::vector<IndexedEntry> earlier;
+    for (Index index = log.baseIndex() + 1; index < firstNew; ++index) {
+        if (isCommandEntry(log.at(index)) && log.at(index).command()->isNamed())
+            earlier.push_back({index, log.at(index)});
+    }
+    if (earlier.empty() || !telling.host)
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "Only now does %1 know of the earlier commit of %2, which has survived."),
+            {telling.name(), commandNames(earlier)}};
 }
 
 /// Says whether the commit of this event has waited for a slow disk. Empty if no disk is slow.
@@ -406,8 +424,11 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
                             {number((telling.event.record.time - since + kMillisecond / 2) / kMillisecond)}});
         addSentences(text, roleOfSlowDisks(telling, commands.front()));
     }
-    if (telling.isSound)
+    if (telling.isSound) {
+        if (isCommitForgotten_)
+            addSentences(text, commitsLearntAgain(telling, commands.front().index));
         addSentences(text, resultsOfSwaps(telling.cluster.committed(), commands));
+    }
     telling.tell(StoryKind::committed, std::move(text), serversWith(telling.host ? telling.host->id() : 0),
                  std::move(commands));
 }

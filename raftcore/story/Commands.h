@@ -68,6 +68,8 @@ private:
     std::map<Key, Open> done_;
     /// True once some links were made slower than others, so that it matters how long a commit takes.
     bool isTimed_ = false;
+    /// Whether all servers have been down at once since the last commit.
+    bool isCommitForgotten_ = false;
     /// By the server's number.
     std::vector<LogSeen> logs_;
     Index committed_ = 0;

@@ -431,7 +431,11 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names) {
         if (!all.commands.empty())
             addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They lack %1."), {commandNames(all.commands)}});
         else if (!isCrash)
-            addSentences(all.text, QT_TRANSLATE_NOOP("text", "Their disks have kept term, vote and log."));
+            addSentences(
+                all.text,
+                QT_TRANSLATE_NOOP(
+                    "text",
+                    "Their disks have kept term, vote and log. They must learn again how much of it is committed."));
         // The first aside of a restart is about that one server.
         const std::vector<Text>& asides = run.back().text.next;
         for (std::size_t i = 0; i < asides.size(); ++i) {

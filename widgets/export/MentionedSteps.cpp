@@ -101,8 +101,14 @@ private:
             &first != &step && step.text.source == raft::story::kCrashes &&
             step.servers.front() == first.servers.front() && !source_.tickAt(listing(first).moment))
             missing_.insert(missing_.begin(), &first);
-        const bool takesThem = use_ == StepsFor::video || !listing(step).isCaption;
-        const Missing named = takesThem ? worthNaming(missing_, step) : Missing();
+        Missing named = worthNaming(missing_, step);
+        // An author's text may replace what was said of the way there, but an action is added unless it has that.
+        const auto isCovered = [&](const raft::StoryStep* each) {
+            return !each->isAction() || listing(*each).isCaption ||
+                   listing(step).text.find(pictureWords().say(raft::firstSentenceOf(each->text))) != std::string::npos;
+        };
+        if (use_ != StepsFor::video && listing(step).isCaption)
+            std::erase_if(named, isCovered);
         showCaptionsNotIn(named);
         if (use_ == StepsFor::video)
             proposeInPassing(named, step);
@@ -120,6 +126,10 @@ private:
                                         listing(*each).text);
             else
                 raft::addSentences(text, raft::mentionOf(*each, step, named.size() == 1));
+        }
+        if (listing(step).isCaption) {
+            listing(step).text = raft::sideBySide(pictureWords().say(text), listing(step).text);
+            return;
         }
         raft::addSentences(text, raft::briefTextOf(step));
         raft::addSentences(text,

@@ -276,6 +276,29 @@ TEST_F(ActedScenes, ARefusalNamesAllWhoseLogsAreAhead) {
     EXPECT_TRUE(has(texts(), "no vote from S1, S2, S3 and S4,")) << raft::listOf(texts(), "\n");
 }
 
+TEST_F(ActedScenes, APowerCutEndsOnWhatHasSurvived) {
+    act(write(300, "x=1") +
+            R"(, {"at": 500, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, {"do": "stop", "server": 3},
+           {"at": 600, "do": "restart", "server": 1}, {"do": "restart", "server": 2}, )" +
+            write(1200, "y=2"),
+        130);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "the earlier commit of x=1, which has survived.")) << raft::listOf(told, "\n");
+}
+
+TEST_F(ActedScenes, ARewordedPanelKeepsTheActionBeforeItOnce) {
+    act(write(300, "x=1") + R"(, {"when": {"held": 1}, "do": "stop", "server": 3}, )" + write(700, "x=2") +
+            R"(, {"at": 900, "do": "restart", "server": 3})",
+        110);
+    const raft::EventIndex crash = stepWith("S3 crashes").moment.events;
+    for (const char* words : {"Mine.", "A client sends x=1 to S3. Mine."}) {
+        raft::Scenario captioned = run_;
+        captioned.bookmarks = {{"main", crash, words}};
+        open(raft::withStory(captioned, {true}));
+        EXPECT_EQ(texts(StepsFor::figure).front(), "A client sends x=1 to S3. Mine.");
+    }
+}
+
 TEST(CaptionDetails, VotersAreNotVotes) {
     EXPECT_FALSE(scene::detailsIn("2 of 3 voters are up.").votes);
     EXPECT_TRUE(scene::detailsIn("The voters have voted.").votes);
