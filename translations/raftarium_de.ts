@@ -8771,6 +8771,10 @@ Szenario: %3
         <source>Left out</source>
         <translation>Ausgelassen</translation>
     </message>
+    <message>
+        <source>A step with half a tick has no picture. The next one&apos;s text names it.</source>
+        <translation>Ein halb angehakter Schritt hat kein Bild. Der Text des nächsten nennt ihn.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportJob</name>
@@ -30569,10 +30573,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Punkte für die Begründung: %1</translation>
     </message>
     <message>
-        <source>follower, with its election timer</source>
-        <translation>Follower, mit seinem Wahltimer</translation>
-    </message>
-    <message>
         <source>timer that is run by hand</source>
         <translation>Timer, der von Hand abläuft</translation>
     </message>
@@ -30599,10 +30599,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>the value that this server has applied</source>
         <translation>der Wert, den dieser Server angewendet hat</translation>
-    </message>
-    <message>
-        <source>committed, but this server does not know</source>
-        <translation>committet, aber dieser Server weiß es nicht</translation>
     </message>
     <message>
         <source>committed and applied</source>
@@ -31371,6 +31367,83 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Their disks have kept term, vote and log. They must learn again how much of it is committed.</source>
         <translation>Ihre Platten haben Term, Stimme und Log behalten. Wie viel davon committet ist, müssen sie neu erfahren.</translation>
+    </message>
+    <message>
+        <source>The two running servers do not reach each other, so nobody can be elected.</source>
+        <translation>Die beiden laufenden Server erreichen einander nicht, also kann niemand gewählt werden.</translation>
+    </message>
+    <message>
+        <source>The new leader still holds %1.</source>
+        <translation>Der neue Leader hat %1 noch.</translation>
+    </message>
+    <message>
+        <source>%1 ask for votes, but none of them reaches a majority.</source>
+        <translation>%1 bitten um Stimmen, aber keiner von ihnen erreicht eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>Each new attempt raises their terms.</source>
+        <translation>Jeder neue Versuch erhöht ihre Terms.</translation>
+    </message>
+    <message>
+        <source>No new leader was needed.</source>
+        <translation>Ein neuer Leader war nicht nötig.</translation>
+    </message>
+    <message>
+        <source>Nothing that was committed is lost.</source>
+        <translation>Nichts, was committet war, ist verloren.</translation>
+    </message>
+    <message>
+        <source>%1 can copy it only to %2, and cannot commit that.</source>
+        <translation>%1 kann es nur zu %2 kopieren und nicht committen.</translation>
+    </message>
+    <message>
+        <source>%1 can copy them only to %2, and cannot commit them.</source>
+        <translation>%1 kann sie nur zu %2 kopieren und nicht committen.</translation>
+    </message>
+    <message>
+        <source>%1 no longer counts itself, but leads until that is committed.</source>
+        <translation>%1 zählt sich nicht mehr mit, bleibt aber Leader, bis sie committet ist.</translation>
+    </message>
+    <message>
+        <source>Once more a new leader is elected: now it is %1.</source>
+        <translation>Noch einmal wird ein neuer Leader gewählt: Jetzt ist es %1.</translation>
+    </message>
+    <message>
+        <source>So it goes on: %2 more leaders are elected, and the last is %1.</source>
+        <extracomment>The number is 2 or more</extracomment>
+        <translation>So geht es weiter: %2 weitere Leader werden gewählt, zuletzt %1.</translation>
+    </message>
+    <message>
+        <source>%1 catches up: it gets %2.</source>
+        <translation>%1 holt auf: Er bekommt %2.</translation>
+    </message>
+    <message>
+        <source>%1 no longer hears its leader, but reaches enough others for an election.</source>
+        <translation>%1 hört seinen Leader nicht mehr, erreicht aber genug andere für eine Wahl.</translation>
+    </message>
+    <message>
+        <source>%1 hold %2, but they are no majority.</source>
+        <translation>%1 haben %2, sind aber keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>%1 has applied %2 where %3 has applied %4.</source>
+        <translation>%1 hat %2 angewendet, wo %3 %4 angewendet hat.</translation>
+    </message>
+    <message>
+        <source>%1 is still in term %2, so %3 has no reason to step down.</source>
+        <translation>%1 ist noch in Term %2, also hat %3 keinen Grund zurückzutreten.</translation>
+    </message>
+    <message>
+        <source>%1 appends the new configuration.</source>
+        <translation>%1 hängt die neue Konfiguration an.</translation>
+    </message>
+    <message>
+        <source>A leader removes itself, and then steps down</source>
+        <translation>Ein Leader entfernt sich selbst und tritt dann zurück</translation>
+    </message>
+    <message>
+        <source>follower with timer</source>
+        <translation>Follower mit Timer</translation>
     </message>
 </context>
 </TS>

@@ -8756,6 +8756,10 @@ Scenario: %3
         <source>Left out</source>
         <translation>已省略</translation>
     </message>
+    <message>
+        <source>A step with half a tick has no picture. The next one&apos;s text names it.</source>
+        <translation>半勾选的步骤没有自己的图，由下一步的文字提到。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportJob</name>
@@ -30537,10 +30541,6 @@ Click to go to the event that wrote it.</source>
         <translation>理由的得分：%1</translation>
     </message>
     <message>
-        <source>follower, with its election timer</source>
-        <translation>跟随者及其选举计时器</translation>
-    </message>
-    <message>
         <source>timer that is run by hand</source>
         <translation>手动触发的计时器</translation>
     </message>
@@ -30567,10 +30567,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>the value that this server has applied</source>
         <translation>这台服务器已应用的值</translation>
-    </message>
-    <message>
-        <source>committed, but this server does not know</source>
-        <translation>已提交，但这台服务器还不知道</translation>
     </message>
     <message>
         <source>committed and applied</source>
@@ -31339,6 +31335,83 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Their disks have kept term, vote and log. They must learn again how much of it is committed.</source>
         <translation>它们的磁盘保留了任期、投票和日志。其中哪些已提交，要重新获知。</translation>
+    </message>
+    <message>
+        <source>The two running servers do not reach each other, so nobody can be elected.</source>
+        <translation>两台运行中的服务器互相无法到达，所以谁也无法当选。</translation>
+    </message>
+    <message>
+        <source>The new leader still holds %1.</source>
+        <translation>新领导者仍然持有 %1。</translation>
+    </message>
+    <message>
+        <source>%1 ask for votes, but none of them reaches a majority.</source>
+        <translation>%1 请求投票，但谁也联系不到多数派。</translation>
+    </message>
+    <message>
+        <source>Each new attempt raises their terms.</source>
+        <translation>每尝试一次，它们的任期就加一。</translation>
+    </message>
+    <message>
+        <source>No new leader was needed.</source>
+        <translation>不需要新的领导者。</translation>
+    </message>
+    <message>
+        <source>Nothing that was committed is lost.</source>
+        <translation>已提交的内容都没有丢失。</translation>
+    </message>
+    <message>
+        <source>%1 can copy it only to %2, and cannot commit that.</source>
+        <translation>%1 只能把它复制给 %2，无法提交它。</translation>
+    </message>
+    <message>
+        <source>%1 can copy them only to %2, and cannot commit them.</source>
+        <translation>%1 只能把它们复制给 %2，无法提交它们。</translation>
+    </message>
+    <message>
+        <source>%1 no longer counts itself, but leads until that is committed.</source>
+        <translation>%1 不再把自己计算在内，但在它提交之前仍是领导者。</translation>
+    </message>
+    <message>
+        <source>Once more a new leader is elected: now it is %1.</source>
+        <translation>又选出了新的领导者：现在是 %1。</translation>
+    </message>
+    <message>
+        <source>So it goes on: %2 more leaders are elected, and the last is %1.</source>
+        <extracomment>The number is 2 or more</extracomment>
+        <translation>如此反复：又选出了 %2 任领导者，最后一任是 %1。</translation>
+    </message>
+    <message>
+        <source>%1 catches up: it gets %2.</source>
+        <translation>%1 追上来：它得到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 no longer hears its leader, but reaches enough others for an election.</source>
+        <translation>%1 收不到领导者的消息，但能联系到足够多的服务器来进行选举。</translation>
+    </message>
+    <message>
+        <source>%1 hold %2, but they are no majority.</source>
+        <translation>%1 持有 %2，但它们不是多数派。</translation>
+    </message>
+    <message>
+        <source>%1 has applied %2 where %3 has applied %4.</source>
+        <translation>在同一位置，%1 应用了 %2，而 %3 应用了 %4。</translation>
+    </message>
+    <message>
+        <source>%1 is still in term %2, so %3 has no reason to step down.</source>
+        <translation>%1 仍在任期 %2，所以 %3 没有理由退位。</translation>
+    </message>
+    <message>
+        <source>%1 appends the new configuration.</source>
+        <translation>%1 追加新配置。</translation>
+    </message>
+    <message>
+        <source>A leader removes itself, and then steps down</source>
+        <translation>领导者移除自己，然后退位</translation>
+    </message>
+    <message>
+        <source>follower with timer</source>
+        <translation>跟随者及其计时器</translation>
     </message>
 </context>
 </TS>

@@ -67,6 +67,9 @@ Text noElectionText(const Cluster& cluster) {
     };
     if (running == 0)
         return kNoServerRuns;
+    if (running == 2 && cluster.hosts().size() == 3 && cluster.network().hasCuts() &&
+        std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))
+        return QT_TRANSLATE_NOOP("text", "The two running servers do not reach each other, so nobody can be elected.");
     if (2 * running > cluster.hosts().size() || !std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))
         return QT_TRANSLATE_NOOP("text", "No server reaches a majority, so nobody can be elected.");
     return {running == 1 ? QT_TRANSLATE_NOOP("text", "Only %1 of %2 servers runs, so nobody can be elected.")

@@ -110,6 +110,8 @@ void Commands::followLog(const Telling& telling) {
         if (open == open_.end())
             continue;
         open->second.holders.insert(id);
+        if (open->second.awaited.contains(id))
+            tellCopies(telling, {index, log.at(index)}, open->second);
         if (open->second.isStuck)
             tellUnheard(telling, {index, log.at(index)}, open->second);
     }
@@ -228,10 +230,27 @@ void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, 
     if (isStuck) {
         open.isStuck = stuckTerm_ != command.entry.term;
         stuckTerm_ = command.entry.term;
-        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 cannot commit that."), {telling.name()}});
-        addSentences(text, shortfallOf(cluster, id, MessageKind::appendEntries));
+        const Text shortfall = shortfallOf(cluster, id, MessageKind::appendEntries);
+        ServerSet reached = reachOf(cluster, id, MessageKind::appendEntries);
+        reached.erase(id);
+        open.awaited = shortfall.source == kReachesOnly ? reached : ServerSet();
+        addSentences(text, {open.awaited.empty() ? QT_TRANSLATE_NOOP("text", "%1 cannot commit that.") : kCopiesOnlyTo,
+                            {telling.name(), serverNames(open.awaited, cluster)}});
+        addSentences(text, shortfall);
     }
     telling.tell(isStuck ? StoryKind::stuck : StoryKind::command, std::move(text), {id}, {command});
+}
+
+/// Only now does a picture show that a command is stuck. Folding moves the step of its arrival here.
+void Commands::tellCopies(const Telling& telling, const IndexedEntry& command, Open& open) {
+    open.awaited.erase(telling.host->id());
+    const Cluster& cluster = telling.cluster;
+    if (open.awaited.empty() && open.holders.size() > 1 &&
+        !cluster.server(open.leader).configuration.isMajority(open.holders))
+        telling
+            .tell(StoryKind::detail, {kHeldByFew, {serverNames(open.holders, cluster), commandNames({command})}},
+                  serversWith(open.leader, open.holders), {command})
+            .isMinor = true;
 }
 
 /// The entries get through, but the answers don't.
@@ -291,20 +310,22 @@ void Commands::tellOldTerm(const Telling& telling) {
         !open->second.entry.command()->isNamed();
 }
 
-/// Adds to the step of a new leader what it does not hold.
+/// Adds to the step of a new leader what it does not hold, or else what it takes over.
 void Commands::tellLack(const Telling& telling) const {
     constexpr std::size_t kMostOpen = 16;
     if (open_.size() > kMostOpen || telling.steps.empty() || telling.steps.back().kind != StoryKind::leader ||
         telling.steps.back().event != telling.event.record.index)
         return;
     StoryStep& step = telling.steps.back();
+    std::vector<IndexedEntry> held;
     for (const auto& [key, open] : open_) {
-        if (!open.isCounted && open.entry.command()->isNamed() && !open.holders.empty() &&
-            !open.holders.contains(telling.host->id()))
-            step.commands.push_back({key.first, open.entry});
+        if (!open.isCounted && open.entry.command()->isNamed() && !open.holders.empty())
+            (open.holders.contains(telling.host->id()) ? held : step.commands).push_back({key.first, open.entry});
     }
     if (!step.commands.empty())
         addSentences(step.text, {kNotHeld, {commandNames(step.commands)}});
+    else if (!held.empty() && !telling.cluster.hasGuests())
+        addSentences(step.text, {QT_TRANSLATE_NOOP("text", "The new leader still holds %1."), {commandNames(held)}});
 }
 
 void Commands::commit(const Telling& telling) {

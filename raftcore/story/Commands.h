@@ -35,6 +35,8 @@ private:
         bool isDeletionTold = false;
         /// Its leader could not commit it when it arrived, and no majority has held it since.
         bool isStuck = false;
+        /// The followers that a leader without a majority can copy it to, and that do not have it yet.
+        ServerSet awaited{};
         /// When it arrived; kNever if that is not known.
         Time since = kNever;
         /// Where it arrived; 0 if that is not known.
@@ -52,6 +54,7 @@ private:
     void tellCommittedDeleted(const Telling& telling, Index from, Index last);
     void tellArrivalOverCommitted(const Telling& telling, Index kept);
     void tellArrival(const Telling& telling, const IndexedEntry& command, Open& open);
+    static void tellCopies(const Telling& telling, const IndexedEntry& command, Open& open);
     void tellUnheard(const Telling& telling, const IndexedEntry& command, Open& open) const;
     void tellOpenAtCrash(const Telling& telling) const;
     void tellOldTerm(const Telling& telling);

@@ -103,14 +103,15 @@ void Details::followVotes(const Telling& telling) {
             addSentences(step->text, {QT_TRANSLATE_NOOP("text", "%1 has voted for %2 in term %3."),
                                       {telling.name(), cluster.nameOf(voter.votedFor), number(voter.currentTerm)}});
     }
-    const std::pair refusal(voter.currentTerm, remembering_.contains(telling.host->id()));
+    const bool hasRestarted = remembering_.contains(telling.host->id());
     if (!hasVoted || !telling.reason(Reason::voteRefusedGiven) || voter.currentTerm != steeredTerm_ ||
-        refusal <= refusalTold_)
+        (hasRestarted ? rememberedIn_ : refusedIn_) >= voter.currentTerm)
         return;
-    refusalTold_ = refusal;
+    refusedIn_ = voter.currentTerm;
+    rememberedIn_ = hasRestarted ? voter.currentTerm : rememberedIn_;
     StoryStep& step = telling.tellOfHost(StoryKind::detail, kHasVoted,
                                          {cluster.nameOf(telling.sender()), cluster.nameOf(voter.votedFor)});
-    if (refusal.second)
+    if (hasRestarted)
         addSentences(step.text, kRemembersVote);
 }
 

@@ -37,8 +37,9 @@ private:
     /// The last term in whose election somebody has acted, and the servers that have restarted with a vote in it.
     Term steeredTerm_ = 0;
     ServerSet remembering_;
-    /// The last term of which a refused vote was told, and whether that voter had restarted.
-    std::pair<Term, bool> refusalTold_{};
+    /// The last terms in which a refused vote was told: of any voter, and of one that had restarted.
+    Term refusedIn_ = 0;
+    Term rememberedIn_ = 0;
     std::vector<Reason> told_;
 };
 

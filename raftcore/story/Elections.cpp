@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/Elections.h"
 
+#include "raftcore/check/StepRules.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 
 #include <algorithm>
@@ -35,7 +36,7 @@ static void tellStepDown(const Telling& telling, Term led) {
     if (telling.reason(Reason::quorumLost))
         telling.tellOfHost(StoryKind::stepsDown, kLosesQuorum);
     else if (telling.reason(Reason::leaderRemoved))
-        telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 is no longer a voter, and steps down."));
+        telling.tellOfHost(StoryKind::stepsDown, kIsNoVoter);
     else if (term > led && telling.host->knows(part::kCurrentTerm) && isOldRequest)
         telling.tellOfHost(StoryKind::stepsDown, kHearsOfTermLate, {number(term)});
     else if (term > led && telling.host->knows(part::kCurrentTerm) && isFromCandidate)
@@ -84,7 +85,7 @@ static void tellNoMajority(const Telling& telling, MessageKind request) {
               {telling.name(), number(telling.state().persistent.currentTerm)});
     addSentences(text, shortfallOf(telling.cluster, id, request));
     if (request == MessageKind::requestVote && telling.cluster.timing().electionTimers == TimerMode::automatic)
-        addSentences(text, QT_TRANSLATE_NOOP("text", "Each new attempt raises its term."));
+        addSentences(text, kRaisesTerm);
     telling.tell(StoryKind::noMajority, std::move(text), serversWith(id, reachOf(telling.cluster, id, request)));
 }
 
@@ -120,11 +121,7 @@ static bool isRemoved(const Telling& telling) {
 }
 
 bool isOvertaken(const Cluster& cluster, const ServerState& candidate) {
-    const ServerSet reached = reachOf(cluster, candidate.id, MessageKind::requestVote);
-    return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), [&](const Host& host) {
-        return reached.contains(host.id()) &&
-               host.server.state().persistent.currentTerm > candidate.persistent.currentTerm;
-    });
+    return furthestAhead(cluster, candidate.id, MessageKind::requestVote) != candidate.id;
 }
 
 void Elections::campaign(const Telling& telling, const Seen& before) {
@@ -222,7 +219,7 @@ static std::vector<IndexedEntry> lackedBy(const Log& candidate, const Log& voter
 static void tellRefusal(const Telling& telling, ServerSet ahead) {
     // Those whose answers are still to come would otherwise seem to be on its side.
     const auto endOf = [](const ServerState& each) {
-        return std::pair(each.persistent.log.lastTerm(), each.persistent.log.lastIndex());
+        return LogEnd{each.persistent.log.lastIndex(), each.persistent.log.lastTerm()};
     };
     const ServerState& candidate = telling.state();
     const ServerSet open = reachOf(telling.cluster, candidate.id, MessageKind::requestVote)
@@ -230,7 +227,7 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
                                .without(candidate.votesGranted)
                                .without(candidate.votesDenied);
     for (const ServerId id : telling.isSound ? open : ServerSet()) {
-        if (endOf(telling.cluster.server(id)) > endOf(candidate))
+        if (isLessUpToDate(endOf(candidate), endOf(telling.cluster.server(id))))
             ahead.insert(id);
     }
     Text text(QT_TRANSLATE_NOOP("text", "%1 gets no vote from %2, because the log of %1 is less up to date."),

@@ -2,6 +2,7 @@
 #include "raftcore/story/Folding.h"
 
 #include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/FoldedElections.h"
 #include "raftcore/story/Followers.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
@@ -11,7 +12,6 @@
 
 #include <algorithm>
 #include <set>
-#include <span>
 
 // Each pass replaces runs of neighbouring steps.
 
@@ -20,161 +20,8 @@ namespace {
 
 using namespace story;
 using Kind = StoryKind;
-using Steps = std::vector<StoryStep>;
-using StepRun = std::span<const StoryStep>;
 
 constexpr const char* kAreDropped = QT_TRANSLATE_NOOP("text", "The messages from %1 to %2 are dropped.");
-
-/// The last step of a run, about the servers and commands of them all, and without a text.
-StoryStep unionOf(StepRun run, Kind kind) {
-    StoryStep all{run.back().event, run.back().time, kind};
-    for (const StoryStep& step : run) {
-        for (const ServerId id : step.servers) {
-            if (std::find(all.servers.begin(), all.servers.end(), id) == all.servers.end())
-                all.servers.push_back(id);
-        }
-        all.commands.insert(all.commands.end(), step.commands.begin(), step.commands.end());
-    }
-    const auto key = [](const IndexedEntry& each) { return std::pair(each.index, each.entry.term); };
-    std::stable_sort(all.commands.begin(), all.commands.end(),
-                     [&key](const IndexedEntry& a, const IndexedEntry& b) { return key(a) < key(b); });
-    all.commands.erase(std::unique(all.commands.begin(), all.commands.end()), all.commands.end());
-    return all;
-}
-
-/// The sentences one after the other. What an earlier event meant for the standing may no longer hold, and is left out.
-StoryStep joined(StepRun run, Kind kind) {
-    StoryStep all = unionOf(run, kind);
-    for (const StoryStep& step : run)
-        addSentences(all.text, step.event == all.event ? step.text : firstSentenceOf(step.text));
-    return all;
-}
-
-/// Replaces each longest run of at least two steps in which `continues(run so far, next)` holds by `merge(run)`.
-template <class Continues, class Merge>
-Steps mergedRuns(const Steps& steps, const Continues& continues, const Merge& merge) {
-    Steps result;
-    for (std::size_t first = 0, count = 1; first < steps.size(); first += count) {
-        for (count = 1; first + count < steps.size() && continues(StepRun(&steps[first], count), steps[first + count]);)
-            ++count;
-        result.push_back(count == 1 ? steps[first] : merge(StepRun(&steps[first], count)));
-    }
-    return result;
-}
-
-// ---- Elections.
-
-/// That is so where there are few of them, and nothing else happens.
-bool isAboutElections(const Steps& steps) {
-    constexpr std::ptrdiff_t kMostLeaders = 3;
-    const auto isOther = [](const StoryStep& each) {
-        return each.kind == Kind::command || each.kind == Kind::stuck || each.kind == Kind::committed ||
-               each.kind == Kind::configuration || each.kind == Kind::read;
-    };
-    const auto isLeader = [](const StoryStep& each) { return each.kind == Kind::leader; };
-    return std::none_of(steps.begin(), steps.end(), isOther) &&
-           std::count_if(steps.begin(), steps.end(), isLeader) <= kMostLeaders;
-}
-
-/// Lets a victory or a refusal say why there was an election, if the candidate's own timeout has begun it.
-void addTimeout(StoryStep& victory, const StoryStep& attempt) {
-    Text& text = victory.text;
-    if (attempt.text.source == kHearsNoLeader && isRefusedForItsLog(victory) &&
-        victory.servers.front() == attempt.servers.front())
-        addSentences(text, std::exchange(text, attempt.text));
-    if (attempt.text.source != kHearsNoLeader || victory.kind != Kind::leader ||
-        victory.servers.front() != attempt.servers.front())
-        return;
-    if (text.source == kWinsWithVote)
-        text.source = kTimesOutWithVote;
-    else if (text.source == kWinsWithVotes)
-        text.source = kTimesOutWithVotes;
-}
-
-/// Whether somebody has begun one of the elections that these steps end with.
-bool hasTimeoutByHand(StepRun steps) {
-    std::size_t first = steps.size();
-    while (first > 0 && (steps[first - 1].kind == Kind::election || steps[first - 1].kind == Kind::detail))
-        --first;
-    return first > 0 && first < steps.size() && steps[first - 1].text.source == kTimerRunsOut;
-}
-
-/// Leaves out the attempts that led to a leader. Those stay that somebody has caused, or that fail because of a log.
-Steps withoutAttempts(const Steps& steps) {
-    Steps result;
-    bool isWonLater = false;
-    for (std::size_t i = steps.size(); i-- > 0;) {
-        const StoryStep& step = steps[i];
-        const bool isAttempt =
-            step.kind == Kind::election || (step.kind == Kind::noWinner && !isRefusedForItsLog(step));
-        const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == Kind::action;
-        const bool failsByHand = step.kind == Kind::noWinner && hasTimeoutByHand(StepRun(steps).first(i));
-        if (!isAttempt || !isWonLater || isByHand || failsByHand)
-            result.push_back(step);
-        else if (i > 0)
-            addTimeout(result.back(), step);
-        // The picture of an action or a command would show a candidate of whom nobody has heard.
-        isWonLater =
-            step.kind == Kind::leader || (isWonLater && step.kind != Kind::action && step.kind != Kind::command);
-    }
-    std::reverse(result.begin(), result.end());
-    return result;
-}
-
-/// The story says after each action who cannot win. Once is enough, until the server has been in a won election.
-Steps withoutRepeatedFailures(const Steps& steps) {
-    Steps result;
-    ServerSet hopeless;
-    for (const StoryStep& step : steps) {
-        const bool isByHand = !result.empty() && result.back().event == step.event;
-        if (step.kind != Kind::noMajority || isByHand || !hopeless.contains(step.servers.front()))
-            result.push_back(step);
-        for (const ServerId id : step.servers) {
-            if (step.kind == Kind::noMajority)
-                hopeless.insert(id);
-            else if (step.kind == Kind::leader || step.kind == Kind::caughtUp)
-                hopeless.erase(id);
-        }
-    }
-    return result;
-}
-
-/// An election takes in the old leader's giving way, and the timeout by hand that began it.
-Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubject) {
-    Steps result;
-    for (const StoryStep& step : steps) {
-        result.push_back(step);
-        if (step.kind != Kind::leader && !isRefusedForItsLog(step))
-            continue;
-        std::size_t first = result.size() - 1;
-        // After another attempt, the term that the old leader has heard of is no longer the one in the picture.
-        const auto isAttempt = [&](const StoryStep& each) {
-            return each.kind == Kind::election || (each.kind == Kind::noWinner && step.kind == Kind::leader);
-        };
-        const auto after = [&unfolded](EventIndex event) {
-            return std::partition_point(unfolded.begin(), unfolded.end(),
-                                        [event](const StoryStep& each) { return each.event <= event; });
-        };
-        // A leader that has removed itself steps down with that commit, long before the election.
-        const bool hasLeft = first > 1 && result[first - 2].kind == Kind::configuration &&
-                             result[first - 2].event == result[first - 1].event;
-        const bool givesWay = first > 0 && result[first - 1].kind == Kind::stepsDown && !hasLeft &&
-                              (result[first - 1].text.arguments.size() < 2 || result[first - 1].event == step.event ||
-                               std::none_of(after(result[first - 1].event), after(step.event - 1), isAttempt));
-        first -= givesWay ? 1 : 0;
-        if (!isSubject && first > 1 && result[first - 1].kind == Kind::election &&
-            result[first - 2].event == result[first - 1].event &&
-            result[first - 1].servers.front() == step.servers.front()) {
-            result.erase(result.begin() + static_cast<std::ptrdiff_t>(first - 1));
-            first -= 2;
-        }
-        StoryStep whole = joined(StepRun(result).subspan(first), step.kind);
-        whole.servers = step.servers;
-        result.resize(first);
-        result.push_back(std::move(whole));
-    }
-    return result;
-}
 
 // ---- Commands.
 
@@ -247,6 +94,16 @@ Steps withWholeCommands(const Steps& steps, const Cluster& names) {
     return result;
 }
 
+/// Moves the step of a command that cannot be committed to the moment at which it has got as far as it can.
+void awaitCopies(Steps& steps) {
+    StoryStep* last = nullptr;
+    for (StoryStep& step : steps) {
+        if (step.text.source == kHeldByFew && last && last->kind == Kind::stuck && last->commands == step.commands)
+            std::tie(last->event, last->time) = std::tie(step.event, step.time);
+        last = step.isMinor ? last : &step;
+    }
+}
+
 Steps withStuckCommandsAsOne(const Steps& steps) {
     const auto isStuckOnArrival = [](const StoryStep& step) {
         return step.kind == Kind::stuck && step.text.source == kSent;
@@ -258,6 +115,10 @@ Steps withStuckCommandsAsOne(const Steps& steps) {
         StoryStep all = unionOf(run, Kind::stuck);
         all.text = run.back().text;
         all.text.arguments[1] = commandNames(all.commands);
+        for (Text& each : all.text.next) {
+            if (each.source == kCopiesOnlyTo)
+                each.source = kCopiesSeveralOnlyTo;
+        }
         return all;
     });
 }
@@ -295,8 +156,11 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     for (const StoryStep& step : parts)
         addSentences(all.text, step.text);
     for (const StoryStep& step : run) {
-        if (step.kind == Kind::caughtUp && repaired.size() == 1)
-            addSentences(all.text, step.text);
+        if (step.kind != Kind::caughtUp || repaired.size() > 1)
+            continue;
+        Text text = step.text;
+        text.source = text.source == kHasCaughtUp && text.next.empty() && !all.text.empty() ? kCatchesUp : text.source;
+        addSentences(all.text, std::move(text));
     }
     if (repaired.size() > 1)
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
@@ -394,7 +258,7 @@ void markRoutineEndsOfJoint(Steps& steps) {
     for (StoryStep& step : steps) {
         isDisturbed =
             step.text.source != kBeginsJoint && (isDisturbed || step.kind == Kind::action || step.kind == Kind::leader);
-        if (step.text.source == kEndsJoint && !isDisturbed)
+        if (step.text.source == kEndsJoint && !isDisturbed && !says(step.text, kLeadsWithoutVote))
             step.kind = Kind::detail;
     }
 }
@@ -582,13 +446,15 @@ void nameShutdowns(Steps& steps) {
 
 std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) {
     keepFewBlockades(steps);
+    awaitCopies(steps);
     const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
     if (!std::all_of(steps.begin(), steps.end(), isMinor))
         std::erase_if(steps, isMinor);
-    steps = withoutRepeatedFailures(steps);
+    steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
     markRoutineEndsOfJoint(steps);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);
+    steps = withTurmoilAsOne(steps, end);
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(steps, end)));
     steps = withLossesAsOne(withCrashesAsOne(withRepairsAsOne(steps, end), end), end);
     steps = withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(steps)));
@@ -599,7 +465,23 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) 
 /// Whether a step ends something, so that it is a better end than a list of who leads and who is stopped.
 static bool isConclusion(const StoryStep& step) {
     return step.kind == Kind::committed || step.kind == Kind::caughtUp || step.kind == Kind::lost ||
-           step.kind == Kind::read || step.text.source == kChangeCommitted;
+           step.kind == Kind::read || step.text.source == kChangeCommitted ||
+           (step.kind == Kind::stuck && step.text.source == kSent);
+}
+
+/// What the faults of a story have not done is often its point, and no step can tell that.
+static Text whatHasLasted(const Steps& steps, const Cluster& end) {
+    const auto isOf = [](Kind kind) { return [kind](const StoryStep& each) { return each.kind == kind; }; };
+    const auto isFault = [](const StoryStep& each) { return each.kind == Kind::action && !each.servers.empty(); };
+    const auto fault = std::find_if(std::find_if(steps.begin(), steps.end(), isOf(Kind::leader)), steps.end(), isFault);
+    if (fault == steps.end() || knownLeader(end) == 0 || !isPredictable(end))
+        return {};
+    if (std::none_of(fault, steps.end(), isOf(Kind::leader)))
+        return QT_TRANSLATE_NOOP("text", "No new leader was needed.");
+    const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
+    if (std::any_of(commit, steps.end(), isOf(Kind::leader)))
+        return QT_TRANSLATE_NOOP("text", "Nothing that was committed is lost.");
+    return {};
 }
 
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
@@ -621,13 +503,15 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
                end.server(end.leader()).configuration.members().contains(host.id()) && !missedBy(end, host).empty();
     };
     if (standing.next.empty() && end.hosts().size() > 1 && end.committed().lastIndex() > 0 &&
-        std::all_of(end.hosts().begin(), end.hosts().end(), hasAllCommitted))
+        std::all_of(end.hosts().begin(), end.hosts().end(), hasAllCommitted)) {
         addSentences(standing, QT_TRANSLATE_NOOP("text", "All servers have the same log."));
-    else if (!steps.empty() && isConclusion(steps.back()))
+        addSentences(standing, whatHasLasted(steps, end));
+    } else if (!steps.empty() && isConclusion(steps.back())) {
         return;
-    else if (const auto behind = std::find_if(end.hosts().begin(), end.hosts().end(), isBehind);
-             behind != end.hosts().end())
+    } else if (const auto behind = std::find_if(end.hosts().begin(), end.hosts().end(), isBehind);
+               behind != end.hosts().end()) {
         addSentences(standing, {kLacks, {end.nameOf(behind->id()), commandNames(missedBy(end, *behind))}});
+    }
     steps.push_back({end.eventCount() - 1, end.now(), Kind::standing, std::move(standing)});
 }
 

@@ -163,7 +163,7 @@ void Followers::checkCaughtUp(const Telling& telling) {
               : repair.hasSnapshot
                   ? QT_TRANSLATE_NOOP("text", "%1 has caught up, from a snapshot and the entries after it.")
               : got.empty() ? QT_TRANSLATE_NOOP("text", "%1 has caught up.")
-                            : QT_TRANSLATE_NOOP("text", "%1 has caught up: it got %2."),
+                            : kHasCaughtUp,
               {telling.name(), commandNames(got)});
     // The snapshot was sent while the server was away, so no step has told why.
     if (repair.hasSnapshot && !repair.getsSnapshot)

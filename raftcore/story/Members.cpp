@@ -117,7 +117,9 @@ void Members::tellAppended(const Telling& telling, const Configuration& next) {
                 text, QT_TRANSLATE_NOOP("text", "That needs a majority of the old voters and a majority of the new."));
     } else if (!committed_.outgoing.empty()) {
         text = {kEndsJoint, {telling.name()}};
-        if (isInForce)
+        if (isInForce && !next.isVoter(telling.host->id()))
+            addSentences(text, {kLeadsWithoutVote, {telling.name()}});
+        else if (isInForce)
             addSentences(text, QT_TRANSLATE_NOOP("text", "From now on, only the new voters count."));
     } else if (next.voters != committed_.voters) {
         text = {QT_TRANSLATE_NOOP("text", "%1 begins to change the voters to %2."), {telling.name(), voters}};

@@ -4,6 +4,8 @@
 #include "raftcore/simulation/Cluster.h"
 #include "raftcore/story/StoryStep.h"
 
+#include <algorithm>
+
 // How a story names servers and commands. The results are arguments for a `Text`.
 
 namespace raft::story {
@@ -31,7 +33,28 @@ inline constexpr const char* kDiskForgets =
 inline constexpr const char* kTransfers = QT_TRANSLATE_NOOP("text", "%1 begins to transfer its leadership to %2.");
 inline constexpr const char* kHearsNoLeader =
     QT_TRANSLATE_NOOP("text", "%1 hears from no leader, and asks for votes in term %2.");
+inline constexpr const char* kReachesAgain =
+    QT_TRANSLATE_NOOP("text", "%1 reaches a majority again: %2 of %3 servers.");
+inline constexpr const char* kCanElectAgain = QT_TRANSLATE_NOOP("text", "A majority can elect a leader again.");
+inline constexpr const char* kHasCaughtUp = QT_TRANSLATE_NOOP("text", "%1 has caught up: it got %2.");
+inline constexpr const char* kCopiesOnlyTo =
+    QT_TRANSLATE_NOOP("text", "%1 can copy it only to %2, and cannot commit that.");
+inline constexpr const char* kCopiesSeveralOnlyTo =
+    QT_TRANSLATE_NOOP("text", "%1 can copy them only to %2, and cannot commit them.");
+inline constexpr const char* kLeadsWithoutVote =
+    QT_TRANSLATE_NOOP("text", "%1 no longer counts itself, but leads until that is committed.");
+inline constexpr const char* kIsNoVoter = QT_TRANSLATE_NOOP("text", "%1 is no longer a voter, and steps down.");
 inline constexpr const char* kCannotWin = QT_TRANSLATE_NOOP("text", "%1 asks for votes, but cannot win.");
+inline constexpr const char* kRaisesTerm = QT_TRANSLATE_NOOP("text", "Each new attempt raises its term.");
+inline constexpr const char* kChangesAgain =
+    QT_TRANSLATE_NOOP("text", "Once more a new leader is elected: now it is %1.");
+//: The number is 2 or more
+inline constexpr const char* kKeepsChanging =
+    QT_TRANSLATE_NOOP("text", "So it goes on: %2 more leaders are elected, and the last is %1.");
+inline constexpr const char* kCatchesUp = QT_TRANSLATE_NOOP("text", "%1 catches up: it gets %2.");
+inline constexpr const char* kNoLongerHears =
+    QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader, but reaches enough others for an election.");
+inline constexpr const char* kHeldByFew = QT_TRANSLATE_NOOP("text", "%1 hold %2, but they are no majority.");
 inline constexpr const char* kWinsWithVote = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.");
 inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3.");
 inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down.");
@@ -81,6 +104,12 @@ inline constexpr const char* kTimesOutWithVote =
 inline constexpr const char* kTimesOutWithVotes =
     QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the votes of %3.");
 inline constexpr const char* kBeginsJointInShort = QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration.");
+
+/// Whether any sentence of a text is this one.
+inline bool says(const Text& text, const char* sentence) {
+    return text.source == sentence || std::any_of(text.next.begin(), text.next.end(),
+                                                  [sentence](const Text& each) { return says(each, sentence); });
+}
 
 /// "S1, S4 and S5". Of very many, it gives only the number.
 std::string serverNames(const ServerSet& servers, const Cluster& cluster);

@@ -3,7 +3,7 @@
 
 #include "raftcore/check/DefectText.h"
 #include "raftcore/explain/Reach.h"
-#include "raftcore/simulation/actions/ServerActions.h"
+#include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/ActionSteps.h"
 
 #include <algorithm>
@@ -52,6 +52,22 @@ bool Narrator::hasViolation(const Safety& safety) const {
     return violations_ < safety.violations().size() && safety.violations()[violations_].event <= last_.index;
 }
 
+/// Two different commands that were applied at one index. Empty if the logs no longer have both, or not their names.
+static Text clashText(const Violation& violation, const Cluster& cluster) {
+    std::vector<std::string> words;
+    for (const ServerId id : {violation.witness.server, violation.other.server}) {
+        const Host* host = violation.property == Property::stateMachineSafety ? cluster.findHost(id) : nullptr;
+        const Log* log = host && !host->isGuest() ? &host->server.state().persistent.log : nullptr;
+        const Command* command = log && log->has(violation.index) ? log->at(violation.index).command() : nullptr;
+        if (!command || !command->isNamed())
+            return {};
+        words.insert(words.end(), {cluster.nameOf(id), commandNames({{violation.index, log->at(violation.index)}})});
+    }
+    if (words[1] == words[3])
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "%1 has applied %2 where %3 has applied %4."), words};
+}
+
 void Narrator::tellViolations(const Telling& telling, const Safety& safety) {
     for (; hasViolation(safety); ++violations_) {
         const Violation& each = safety.violations()[violations_];
@@ -71,6 +87,8 @@ void Narrator::tellViolations(const Telling& telling, const Safety& safety) {
             addSentences(text, {QT_TRANSLATE_NOOP("text", "%2 was committed, but %1 leads without it."),
                                 {telling.cluster.nameOf(leader->id()),
                                  commandNames({{each.index, committed.at(each.index)}}, Place::atBeginning)}});
+        } else if (Text clash = clashText(each, telling.cluster); !clash.empty()) {
+            addSentences(text, std::move(clash));
         } else {
             addSentences(text, each.text);
             text.next.emplace_back(kFullStop);
@@ -149,13 +167,30 @@ static Text higherTermText(const Cluster& cluster) {
     if (leader == 0 || !isPredictable(cluster))
         return {};
     const auto termOf = [&cluster](ServerId id) { return cluster.server(id).persistent.currentTerm; };
-    ServerId ahead = leader;
-    for (const ServerId id : reachOf(cluster, leader, MessageKind::appendEntries))
-        ahead = termOf(id) > termOf(ahead) ? id : ahead;
+    const ServerId ahead = furthestAhead(cluster, leader, MessageKind::appendEntries);
+    for (const ServerId id : ahead == leader ? reachOf(cluster, leader, MessageKind::appendEntries) : ServerSet()) {
+        if (cluster.server(id).role == Role::preCandidate && termOf(id) == termOf(leader))
+            return {QT_TRANSLATE_NOOP("text", "%1 is still in term %2, so %3 has no reason to step down."),
+                    {cluster.nameOf(id), number(termOf(id)), cluster.nameOf(leader)}};
+    }
     if (ahead == leader)
         return {};
     return {QT_TRANSLATE_NOOP("text", "%1 has reached term %2 by now, while %3 still leads term %4."),
             {cluster.nameOf(ahead), number(termOf(ahead)), cluster.nameOf(leader), number(termOf(leader))}};
+}
+
+/// A follower that no longer hears its leader, but can still get a majority's votes, is why an election follows.
+static Text deafFollowerText(const Telling& telling) {
+    const Cluster& cluster = telling.cluster;
+    const auto* cut = telling.event.action->as<action::Cut>();
+    const ServerId leader = knownLeader(cluster);
+    if (!cut || leader == 0 || (cut->from != leader && (cut->oneWay || cut->to != leader)))
+        return {};
+    const ServerId follower = cut->from == leader ? cut->to : cut->from;
+    const Host* host = cluster.findHost(follower);
+    if (!host || !host->isActive() || !reachesMajority(cluster, follower, MessageKind::requestVote))
+        return {};
+    return {kNoLongerHears, {cluster.nameOf(follower)}};
 }
 
 void Narrator::observeAction(const Telling& telling) {
@@ -191,6 +226,7 @@ void Narrator::observeAction(const Telling& telling) {
     } else if (changesLinks && (now != prospect_ || isHarmless || stopsLast) && now != Prospect::unknown) {
         addSentences(step->text, prospectText(telling.cluster, now, prospect_));
         addSentences(step->text, uncountedText(telling.cluster));
+        addSentences(step->text, isHarmless ? deafFollowerText(telling) : Text());
         step->isMinor = false;
     }
 }

@@ -3,6 +3,7 @@
 
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/StepRuns.h"
 #include "raftcore/story/StepTexts.h"
 
 #include <algorithm>
@@ -13,7 +14,6 @@ namespace raft {
 namespace {
 using namespace story;
 using Kind = StoryKind;
-using Steps = std::vector<StoryStep>;
 } // namespace
 
 int importanceOf(Kind kind) {
@@ -56,7 +56,8 @@ static int importanceOf(const StoryStep& step) {
     if (step.text.source == kEndsJoint && step.kind == Kind::detail)
         return importanceOf(Kind::committed);
     // Without these, what follows looks like a fault of the program.
-    if (step.text.source == kAsksThoughRemoved || step.text.source == kOfEarlierTerm)
+    if (step.text.source == kAsksThoughRemoved || step.text.source == kOfEarlierTerm ||
+        says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);
     // Such a rule is at work only because somebody has set it up.
     if (step.kind == Kind::detail && step.text.source != kOldLeaderRefused &&
@@ -72,6 +73,8 @@ static int importanceOf(const StoryStep& step) {
     if (isRefusedForItsLog(step) || step.text.source == kVotesSplit || step.kind == Kind::stepsDown ||
         step.text.source == kChangeCommitted)
         return importanceOf(Kind::leader);
+    if (step.text.source == kIsShutDown)
+        return importanceOf(Kind::committed);
     const bool beginsJoint = step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort;
     return importanceOf(beginsJoint ? Kind::action : step.kind);
 }
@@ -222,15 +225,28 @@ void shorten(std::vector<StoryStep>& steps, std::size_t most, const std::set<Eve
     steps = std::move(left);
 }
 
+/// Whether this is the first step, and the only one that shows the cluster at work before a crash.
+static bool showsLeaderFirst(const Steps& steps, std::size_t position) {
+    return position == 0 && steps.size() > 1 && steps[0].kind == Kind::committed && !steps[0].servers.empty() &&
+           steps[1].text.source == kCrashes && steps[1].servers.front() == steps[0].servers.front();
+}
+
 void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {
+    // With more, a text is about another picture than its own.
+    constexpr std::size_t kMostJoined = 2;
     std::set<EventIndex> joinedTo;
+    // For each step, how many before it have given up their pictures.
+    std::vector<std::size_t> taken(steps.size() + 1);
     while (steps.size() > most) {
         std::size_t next = orderOfLeavingOut(steps, kept).front();
-        const bool isRoutine = importancesOf(steps, kept)[next] <= importanceOf(Kind::action);
+        const bool isRoutine = importancesOf(steps, kept)[next] <= importanceOf(Kind::action) &&
+                               taken[next] + taken[next + 1] < kMostJoined && !showsLeaderFirst(steps, next);
         std::optional<int> least;
         for (std::size_t i = 0; i + 1 < steps.size() && !isRoutine; ++i) {
             const StoryStep& after = steps[i + 1];
-            const int both = importanceOf(steps[i].kind) + importanceOf(after);
+            // The picture of a command's arrival shows little, so it gives way in any case.
+            const int crowd = steps[i].kind == Kind::command ? 0 : static_cast<int>(taken[i] + taken[i + 1]);
+            const int both = importanceOf(steps[i].kind) + importanceOf(after) + crowd * importanceOf(Kind::command);
             const bool fits = steps[i].kind == Kind::command ? after.kind != Kind::standing
                                                              : steps[i].kind == Kind::action && after.isOutcome();
             if (fits && !kept.contains(steps[i].event) && !joinedTo.contains(after.event) && (!least || both <= *least))
@@ -238,6 +254,8 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
         }
         if (least)
             joinedTo.insert(steps[next + 1].event);
+        taken[next + 1] += taken[next] + 1;
+        taken.erase(taken.begin() + static_cast<std::ptrdiff_t>(next));
         steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(next));
     }
 }

@@ -19,6 +19,14 @@ ServerId knownLeader(const Cluster& cluster) {
     return leader != 0 && leads(*cluster.findHost(leader)) ? leader : 0;
 }
 
+ServerId furthestAhead(const Cluster& cluster, ServerId asker, MessageKind request) {
+    const auto termOf = [&cluster](ServerId id) { return cluster.server(id).persistent.currentTerm; };
+    ServerId ahead = asker;
+    for (const ServerId id : reachOf(cluster, asker, request))
+        ahead = cluster.findHost(id) && termOf(id) > termOf(ahead) ? id : ahead;
+    return ahead;
+}
+
 /// Counts what the leader knows to be stored, and what it can still hear of.
 static bool mayCommitAnything(const Cluster& cluster, ServerId leader) {
     const ServerState& state = cluster.server(leader);
@@ -113,21 +121,15 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     if (now == Prospect::electionImpossible)
         return explaining::noElectionText(cluster);
     if (now == Prospect::electionPossible && before == Prospect::electionImpossible)
-        return QT_TRANSLATE_NOOP("text", "A majority can elect a leader again.");
+        return kCanElectAgain;
     if (now == Prospect::electionPossible)
         return leader == 0 ? QT_TRANSLATE_NOOP("text", "The heartbeats stop, and nobody leads.")
                            : QT_TRANSLATE_NOOP("text", "The others will hear nothing from their leader.");
     // A higher term within reach is about to end its rule.
-    const auto deposes = [&](const Host& host) {
-        return host.server.state().persistent.currentTerm > cluster.server(leader).persistent.currentTerm &&
-               reachOf(cluster, leader, MessageKind::appendEntries).contains(host.id());
-    };
-    if (now == Prospect::unknown || std::any_of(cluster.hosts().begin(), cluster.hosts().end(), deposes))
+    if (now == Prospect::unknown || furthestAhead(cluster, leader, MessageKind::appendEntries) != leader)
         return {};
     const ServerSet voters = cluster.server(leader).configuration.allVoters();
-    return {before == Prospect::leaderHasMajority
-                ? kKeepsMajority
-                : QT_TRANSLATE_NOOP("text", "%1 reaches a majority again: %2 of %3 servers."),
+    return {before == Prospect::leaderHasMajority ? kKeepsMajority : kReachesAgain,
             {cluster.nameOf(leader),
              number(reachOf(cluster, leader, MessageKind::appendEntries).intersection(voters).size()),
              number(voters.size())}};

@@ -19,6 +19,9 @@ ServerId knownLeader(const Cluster& cluster);
 using explaining::reachesMajority;
 using explaining::reachOf;
 
+/// Of the servers that answer a request of `asker`, the one with the highest term. `asker` itself unless one is ahead.
+ServerId furthestAhead(const Cluster& cluster, ServerId asker, MessageKind request);
+
 /// False only if no entry that the leader appends from now on can be committed by it.
 bool mayCommitNewEntries(const Cluster& cluster, ServerId leader);
 

@@ -21,6 +21,8 @@ bool isVictory(const Text& text) {
            text.source == kTimesOutWithVotes;
 }
 
+bool leavesNoTrace(const StoryStep& step) { return step.kind == Kind::detail && step.text.source != kEndsJoint; }
+
 /// Leaves out the names of the voters, which the picture shows.
 static void shortenVictory(Text& text) {
     if (isVictory(text) || text.source == kWinsAfterFailure || text.source == kWinsAfterFailures)
@@ -83,8 +85,9 @@ StoryStep forVideo(StoryStep step) {
 }
 
 Text sendingOf(const StoryStep& step) {
-    const bool isOfSeveral = step.text.source == kSent && step.commands.size() > 1;
-    return tellsSendingAndCommit(step) || isOfSeveral ? Text(kSent, step.text.arguments) : Text();
+    const bool isCopied = !step.text.next.empty() && step.text.next.front().source == kCopiesOnlyTo;
+    const bool isLater = step.text.source == kSent && (step.commands.size() > 1 || isCopied);
+    return tellsSendingAndCommit(step) || isLater ? Text(kSent, step.text.arguments) : Text();
 }
 
 Text majorityOf(const StoryStep& step, const Cluster& then) {
@@ -118,7 +121,9 @@ Text shortestTextOf(const StoryStep& step) {
         return {QT_TRANSLATE_NOOP("text", "%1 is from an earlier term, so its commit waits for a new entry."),
                 {commandNames(step.commands, Place::atBeginning)}};
     if (text.source == kEndsJoint)
-        return text;
+        return says(step.text, kLeadsWithoutVote)
+                   ? step.text
+                   : Text(QT_TRANSLATE_NOOP("text", "%1 appends the new configuration."), text.arguments);
     if (step.kind == Kind::leader) {
         // The victory can follow a timeout by hand, or the old leader's stepping down.
         shortenVictory(text);
@@ -141,9 +146,22 @@ Text shortestTextOf(const StoryStep& step) {
     return text;
 }
 
+Text textAfterMention(const StoryStep& next) {
+    Text text = briefTextOf(next);
+    // After "S4 restarts", it would seem to have come back with them.
+    if (text.source == kHasCaughtUp && text.next.empty())
+        text.source = kCatchesUp;
+    return text;
+}
+
+static bool bringsMajorityBack(const Text& text) {
+    return text.source == kReachesAgain || text.source == kCanElectAgain;
+}
+
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     const bool isRefusal = step.kind == Kind::command && !step.commands.empty() && step.commands.front().index == 0;
-    if (isRefusal || (step.text.source == kSeveralCrash && isAlone))
+    const bool isUndone = std::any_of(next.text.next.begin(), next.text.next.end(), bringsMajorityBack);
+    if (isRefusal || (isAlone && (step.text.source == kSeveralCrash || isUndone)))
         return briefTextOf(step);
     Text text = shortestTextOf(step);
     if (text.empty())
@@ -155,6 +173,10 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         if (each.source == kStillActsAsLeader && hasTwoLeaders && stepDownOf(next).empty())
             addSentences(text, each);
     }
+    // That is why the next step is possible.
+    if (next.isOutcome() && !step.text.next.empty() &&
+        ((isAlone && bringsMajorityBack(step.text.next.back())) || step.text.next.back().source == kNoLongerHears))
+        addSentences(text, step.text.next.back());
     return text;
 }
 

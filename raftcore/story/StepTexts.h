@@ -13,6 +13,9 @@ bool isRefusedForItsLog(const StoryStep& step);
 /// Whether a sentence names a winner and its voters.
 bool isVictory(const Text& text);
 
+/// Whether the later pictures look the same without this step, so that a video can pass over it.
+bool leavesNoTrace(const StoryStep& step);
+
 Text firstSentenceOf(Text text);
 /// A step's text without the asides that the picture shows anyway.
 Text briefTextOf(const StoryStep& step);
@@ -35,5 +38,7 @@ Text shortestTextOf(const StoryStep& step);
 /// What is said of a step that has no picture of its own, and begins the text of `next`. If further steps come
 /// between, what it says about the cluster may no longer hold.
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone);
+/// What `next` itself says then.
+Text textAfterMention(const StoryStep& next);
 
 } // namespace raft

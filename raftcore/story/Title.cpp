@@ -165,6 +165,9 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
                 {run.first(StoryKind::violation)->text.arguments.front()}};
     if (run.follows(run.saying(story::kAsksThoughRemoved), StoryKind::stepsDown))
         return QT_TRANSLATE_NOOP("text", "A removed server disturbs the cluster");
+    const auto endsChange = [](const StoryStep& each) { return each.text.source == story::kChangeCommitted; };
+    if (run.says(story::kIsNoVoter) && std::count_if(run.steps.begin(), run.steps.end(), endsChange) == 1)
+        return QT_TRANSLATE_NOOP("text", "A leader removes itself, and then steps down");
     if (run.has(StoryKind::configuration))
         return QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster");
     if (run.says(story::kJoinsAsLearner) || run.says(story::kJoinAsLearners))
@@ -227,7 +230,10 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
     if (const auto crash = std::find_if(steps.begin(), steps.end(), leavesOpen);
         hasMixedFaults(actions) && run.follows(crash, StoryKind::committed))
         return QT_TRANSLATE_NOOP("text", "A write without an answer can still be committed");
-    if (hasMixedFaults(actions))
+    // Somebody had to bring a majority back.
+    const bool waitsForMajority =
+        noMajority < nextLeader && nextLeader != steps.end() && std::any_of(noMajority, nextLeader, isFault);
+    if (hasMixedFaults(actions) && (!waitsForMajority || run.follows(noMajority, StoryKind::stepsDown)))
         return QT_TRANSLATE_NOOP("text", "Raft when servers and links fail");
     if (nextLeader != steps.end() && run.follows(std::next(nextLeader), StoryKind::leader) && hasOnlyOneCut(actions) &&
         !std::any_of(fault, steps.end(), isByHand))
@@ -236,8 +242,7 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
         return QT_TRANSLATE_NOOP("text", "Without a majority, no commit and no election");
     if (run.follows(noMajority, StoryKind::stepsDown))
         return QT_TRANSLATE_NOOP("text", "A higher term makes the leader step down");
-    // Somebody had to bring a majority back.
-    if (noMajority < nextLeader && nextLeader != steps.end() && std::any_of(noMajority, nextLeader, isFault))
+    if (waitsForMajority)
         return QT_TRANSLATE_NOOP("text", "No election without a majority");
     if (nextLeader != steps.end())
         return titleOfChange({leading, nextLeader});

@@ -166,8 +166,8 @@ void ExportSource::takeView() {
     const bool wantsTable = settings_.parts && settings_.parts->contains(scene::Part::logs);
     // Only the ring has a box for a read, so it stays unless there is an entry to lose, too.
     const auto deletion = timeline_.history().previous(to_, {raft::mark::kDeleted});
-    const bool wantsRows = view.layout == scene::Layout::ring && !settings_.parts && from_ < to_ &&
-                           (mixesStory() || ownCaptions_.empty()) && places_.empty() && (!isAboutReads() || deletion) &&
+    const bool wantsRows = view.layout == scene::Layout::ring && !settings_.parts && from_ < to_ && tellsOwnStory() &&
+                           places_.empty() && (!isAboutReads() || deletion) &&
                            outgrowsRing(timeline_.history().stateAfter(to_));
     layout_ = settings_.layout.value_or(wantsTable  ? scene::Layout::ring
                                         : wantsRows ? scene::Layout::rows
@@ -317,6 +317,8 @@ scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usu
     look.options.layout = layout_;
     look.options.rowOrder = rowOrder_;
     look.options.showKeys = isAboutReads();
+    // The story never speaks of applying, so that mark would go unexplained.
+    look.options.showsApplied = !settings_.endsOnOutcome || !tellsOwnStory() || settings_.parts;
     return look;
 }
 
@@ -325,7 +327,7 @@ bool ExportSource::isAboutReads() const {
     const auto isRead = [this](const raft::PlacedAction& each) {
         return each.event >= from_ && each.event < to_ && each.action.is<raft::action::Read>();
     };
-    return (mixesStory() || ownCaptions_.empty()) && std::ranges::any_of(timeline_.history(branch_).actions(), isRead);
+    return tellsOwnStory() && std::ranges::any_of(timeline_.history(branch_).actions(), isRead);
 }
 
 scene::SlideSurvey ExportSource::survey() const {

@@ -42,8 +42,11 @@ struct ExportedStep {
     scene::StepParts parts{};
     /// Whether it only says how things stand, and so is about no message.
     bool isStanding = false;
+    /// Whether the text of the next picture begins with it, unless the author says otherwise.
+    bool isNamed = false;
 
     [[nodiscard]] bool isShown() const { return tick.value_or(isProposed); }
+    [[nodiscard]] bool isOnlyNamed() const { return isNamed && !isProposed && !tick; }
 };
 using ExportedSteps = std::vector<ExportedStep>;
 
@@ -130,6 +133,8 @@ private:
     void removeUntickedCaptions();
     void takeView();
     void goOnToOutcome();
+    /// False if only an author's captions are shown.
+    [[nodiscard]] bool tellsOwnStory() const { return mixesStory() || ownCaptions_.empty(); }
     [[nodiscard]] bool isAboutReads() const;
     raft::Expected<raft::EventIndex> find(const char* option, const std::optional<ExportPlace>& place,
                                           raft::EventIndex otherwise, const ExportProgress& progress);

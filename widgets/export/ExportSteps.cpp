@@ -117,11 +117,12 @@ void letOutcomeEnd(const Story& story, raft::BranchId branch, ExportedSteps& ste
 
 scene::StepParts partsOf(const raft::StoryStep& step) {
     const scene::Words& words = pictureWords();
+    const raft::StoryStep told = raft::forVideo(step);
     scene::StepParts parts{.sending = words.say(raft::sendingOf(step)),
-                           .stepDown = words.say(raft::stepDownOf(raft::forVideo(step))),
-                           .brief = words.say(raft::briefTextOf(raft::forVideo(step))),
+                           .stepDown = words.say(raft::stepDownOf(told)),
+                           .brief = words.say(raft::briefTextOf(told)),
                            .shortest = words.say(raft::shortestTextOf(step))};
-    if (step.kind == raft::StoryKind::detail)
+    if (raft::leavesNoTrace(step))
         parts.shortest.clear();
     // That a command is sent is not the news then.
     if (step.kind == raft::StoryKind::stuck && step.text.source == raft::story::kSent)
@@ -170,10 +171,8 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
         const raft::Moment moment{branch, step.event + 1, 0};
         auto listed = std::ranges::find(steps, moment, &ExportedStep::moment);
         if (listed == steps.end()) {
-            raft::Text text = use == StepsFor::video ? raft::forVideo(step).text : step.text;
-            raft::addSentences(text,
-                               raft::majorityOf(step, source.timeline().history(branch).stateAfter(moment.events)));
-            listed = steps.insert(listed, {moment, pictureWords().say(text)});
+            const raft::Text text = use == StepsFor::video ? raft::forVideo(step).text : step.text;
+            listed = steps.insert(listed, {moment, wordsOf(text, step, source.timeline().history(branch))});
             listed->isProposed = proposes && ranks.contains(step.event);
             scene::StepParts& parts = listed->parts = partsOf(step);
             parts.rank = listed->isProposed ? ranks[step.event] : 0;

@@ -4,10 +4,13 @@
 #include "raftcore/story/Names.h"
 #include "widgets/export/ExportSteps.h"
 #include "widgets/paint/PictureFont.h"
+#include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/panels/Legend.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/sheet/Figure.h"
 #include "widgets/text/Catalogue.h"
+
+#include <span>
 
 namespace raftarium {
 
@@ -42,7 +45,7 @@ scene::Sheet figureOf(ExportSource& source, const ExportSettings& settings, cons
 /// Gives the look the size of one panel, and returns the number of columns. On paper, panels shrink until all fit on a
 /// page.
 static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings& settings, std::size_t panels,
-                                    std::size_t servers, raft::Index longestLog) {
+                                    double heightOfRows, raft::Index longestLog) {
     constexpr raft::Index kShortLog = 4;
     // In millimetres. The lesser leaves room for a legend and a caption in LaTeX's standard classes.
     // Long logs would be bare digits in narrow panels, so their figure may fill the page.
@@ -55,8 +58,7 @@ static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings
     constexpr double kSmallestRing = 300;
     constexpr double kLowestRing = 330;
     constexpr double kAboveRows = 70;
-    // High enough for a command below its term.
-    constexpr double kPanelRow = 54;
+
     constexpr double kPanelCaption = 55;
     const double width = look.size.width;
     const double usual = look.options.hasRows() && longestLog <= kShortLog ? kPanelForShortLogs : kUsualPanel;
@@ -67,7 +69,7 @@ static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings
         const double room =
             settings.paper ? page / settings.paper->width() * width / lines - kPanelCaption : kUsualPanel;
         look.size.height = look.options.hasRows()
-                               ? kAboveRows + kPanelRow * static_cast<double>(servers)
+                               ? kAboveRows + heightOfRows
                                : std::min(std::clamp(room, kLowestRing, kUsualPanel), look.size.width);
         const bool fits = !settings.paper || look.size.height <= room;
         if (fits || columns >= panels ||
@@ -91,17 +93,31 @@ static constexpr double kPanelGap = 10;
 /// With logs of this width, a figure takes the widest panels that fit on a page.
 static constexpr raft::Index kWideLog = 6;
 
-/// Makes the look of the whole figure that of one panel, and returns the number of columns. `longest` is the least
-/// width of logs to make room for.
+/// The least width of logs to make room for, and the height of a row.
+struct PanelShape {
+    raft::Index logs = 0;
+    double row = 0;
+};
+/// In a low row, a command stands beside its term instead of below it. The last shape has most room.
+static constexpr std::array kPanelShapes{PanelShape{0, 54}, PanelShape{kWideLog, 46}, PanelShape{kWideLog, 54}};
+
+/// Makes the look of the whole figure that of one panel, and returns the number of columns.
 static std::size_t arrangePanels(scene::SheetLook& look, ExportSource& source, const ExportSettings& settings,
-                                 const ExportedSteps& steps, raft::Index longest) {
+                                 const ExportedSteps& steps, PanelShape shape) {
     const double width = look.size.width;
+    raft::Index longest = shape.logs;
     std::size_t servers = 1;
+    raft::Index entries = 0;
     for (const ExportedStep& each : steps) {
         source.go(each.moment);
         servers = std::max(servers, source.timeline().present().hosts().size());
         longest = std::max(longest, widthOfLogs(source.timeline().present()));
+        for (const raft::Host& host : source.timeline().present().hosts())
+            entries = std::max(entries, host.server.state().persistent.log.lastIndex());
     }
+    // So few entries are never folded away, and a narrow panel is worth a try however long their commands are.
+    if (shape.logs == 0 && entries <= 2)
+        longest = std::min(longest, entries);
     // A small ring has no room for logs beside its messages.
     if (!settings.layout && !settings.parts && longest > 0 && !look.options.hasRoles())
         look.options.layout = scene::Layout::rows;
@@ -109,7 +125,8 @@ static std::size_t arrangePanels(scene::SheetLook& look, ExportSource& source, c
         look.options.rowOrder = rowOrderOf(source, steps);
     // The values beside the logs take as much room as three entries.
     longest += look.options.showKeys && look.options.hasRows() ? 3 : 0;
-    std::size_t columns = divideIntoPanels(look, settings, steps.size(), servers, longest);
+    std::size_t columns =
+        divideIntoPanels(look, settings, steps.size(), shape.row * static_cast<double>(servers), longest);
     // Four panels are two and two, not three and one.
     const std::size_t rows = (steps.size() + columns - 1) / columns;
     columns = (steps.size() + rows - 1) / rows;
@@ -152,17 +169,38 @@ static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& clu
 /// Whether an entry has no room for its command, or for the name of its configuration.
 static bool cutsEntries(ExportSource& source, const ExportedStep& step, const scene::SheetLook& look) {
     const scene::Sheet panel = source.picture(step.moment, look, true);
-    std::map<scene::Id, int> texts;
+    const raft::Cluster& cluster = source.timeline().present();
+    std::map<scene::Id, std::set<std::string>> texts;
     for (const auto& [id, text] : textsOn(panel))
-        texts[id] += text.starts_with('=') ? 0 : 1;
-    return std::ranges::any_of(texts, [&source](const auto& each) {
-        const raft::Host* host = source.timeline().present().findHost(each.first.server);
-        if (!host || each.first.subject != scene::Subject::entry || each.second > 1)
+        texts[id].insert(text);
+    return std::ranges::any_of(texts, [&cluster](const auto& each) {
+        const auto& [id, shown] = each;
+        const raft::Host* host = id.subject == scene::Subject::entry ? cluster.findHost(id.server) : nullptr;
+        if (!host || !host->server.state().persistent.log.has(id.number))
             return false;
-        const raft::Log& log = host->server.state().persistent.log;
-        return log.has(each.first.number) &&
-               (!log.at(each.first.number).command() || log.at(each.first.number).command()->isNamed());
+        const raft::Entry& entry = host->server.state().persistent.log.at(id.number);
+        const std::string words(
+            scene::cellWords(scene::entryFact(cluster, id.number, entry, {}), scene::shortCommand(entry)));
+        return !words.empty() && !shown.contains(words);
     });
+}
+
+/// The same as `arrangePanels`, with the shape that gives the lowest figure and cuts no entry.
+static std::size_t arrangeLowest(scene::SheetLook& look, ExportSource& source, const ExportSettings& settings,
+                                 const ExportedSteps& steps) {
+    const scene::SheetLook whole = look;
+    std::size_t columns = arrangePanels(look, source, settings, steps, kPanelShapes.back());
+    std::optional<double> lowest;
+    for (const PanelShape& shape : kPanelShapes) {
+        scene::SheetLook panel = whole;
+        const std::size_t count = arrangePanels(panel, source, settings, steps, shape);
+        const std::size_t lines = (steps.size() + count - 1) / count;
+        const double height = static_cast<double>(lines) * panel.size.height;
+        if ((!lowest || height < *lowest) &&
+            std::ranges::none_of(steps, [&](const ExportedStep& each) { return cutsEntries(source, each, panel); }))
+            std::tie(look, columns, lowest) = std::tuple(panel, count, height);
+    }
+    return columns;
 }
 
 /// A note below a figure explains at most this many entries.
@@ -212,6 +250,15 @@ static raft::Text noteOfConfigurations(const ExplainedEntries& explained) {
     return note;
 }
 
+/// The captions of panels that stand side by side begin below the lowest of their pictures.
+static double usedHeightOf(ExportSource& source, std::span<const ExportedStep> steps, const scene::SheetLook& look) {
+    double lowest = 0;
+    for (const ExportedStep& each : steps)
+        lowest = std::max(lowest, scene::contentOf(source.picture(each.moment, look, true)).bottom());
+    // The shade of a partition fills a ring's whole picture.
+    return look.options.hasRows() ? std::min(look.size.height, lowest + kPanelGap / 2) : look.size.height;
+}
+
 /// Returns where it ends.
 static double drawNote(scene::Sketch& sketch, const raft::Text& note, const scene::Rect& place) {
     constexpr scene::Font kFont{13, scene::Weight::regular};
@@ -235,11 +282,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kLetters)}});
     scene::SheetLook look = layout.look;
-    std::size_t columns = arrangePanels(look, source, settings, *moments, 0);
-    if (std::ranges::any_of(*moments, [&](const ExportedStep& each) { return cutsEntries(source, each, look); })) {
-        look = layout.look;
-        columns = arrangePanels(look, source, settings, *moments, kWideLog);
-    }
+    const std::size_t columns = arrangeLowest(look, source, settings, *moments);
 
     const bool isLettered = std::ranges::all_of(
         *moments, [](const ExportedStep& each) { return each.text.starts_with('(') || each.text.starts_with("（"); });
@@ -250,9 +293,12 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     ExplainedEntries configurations;
     scene::Point corner;
     double bottom = 0;
+    double height = 0;
     for (std::size_t i = 0; i < moments->size(); ++i) {
         const ExportedStep& each = (*moments)[i];
         corner = i % columns == 0 ? scene::Point{0, bottom} : corner + scene::Point{look.size.width + kPanelGap, 0};
+        if (i % columns == 0)
+            height = usedHeightOf(source, std::span(*moments).subspan(i, std::min(columns, moments->size() - i)), look);
         const scene::Sheet panel = source.picture(each.moment, look, true);
         if (settings.hasLegend) {
             addMarksOf(panel, source.maker().frame(), marks);
@@ -264,7 +310,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         const std::string text = (isLettered ? "" : std::string{'(', static_cast<char>('a' + i), ')', ' '}) + each.text;
         const scene::Font font{kCaptionSize, scene::Weight::semiBold};
         const auto lines = scene::wrapped(pictureMeasure(), text, font, look.size.width - 2 * kPanelGap, text.size());
-        const double y = sketch.lines({corner.x + kPanelGap, corner.y + look.size.height}, lines, font, look.theme.ink,
+        const double y = sketch.lines({corner.x + kPanelGap, corner.y + height}, lines, font, look.theme.ink,
                                       1.3 * font.size, font.size);
         bottom = std::max(bottom, y + 2 * kPanelGap);
         places.push_back(

@@ -14,6 +14,12 @@ ExportedStep& listingOf(const raft::StoryStep& step, raft::BranchId branch, Expo
     return *std::ranges::find(steps, raft::Moment{branch, step.event + 1, 0}, &ExportedStep::moment);
 }
 
+std::string wordsOf(raft::Text text, const raft::StoryStep& step, const raft::BranchHistory& history) {
+    if (step.kind == raft::StoryKind::committed)
+        raft::addSentences(text, raft::majorityOf(step, history.stateAfter(step.event + 1)));
+    return pictureWords().say(text);
+}
+
 namespace {
 
 constexpr std::size_t kMostMissing = 3;
@@ -58,6 +64,7 @@ public:
             if (tick == false && listed.isProposed)
                 std::erase_if(missing_, [](const raft::StoryStep* each) { return !each->isAction(); });
             const bool isShown = tick.value_or(listed.isProposed);
+            listing(step).isNamed = tick && !listed.isProposed && mustBeNamed(step, hasBegun);
             if (isShown)
                 addPicture(step);
             else if (!tick && (listed.isCaption || mustBeNamed(step, hasBegun)))
@@ -121,6 +128,7 @@ private:
         std::string said;
         raft::Text text;
         for (const raft::StoryStep* each : named) {
+            listing(*each).isNamed = true;
             if (listing(*each).isCaption)
                 said = raft::sideBySide(raft::sideBySide(said, pictureWords().say(std::exchange(text, {}))),
                                         listing(*each).text);
@@ -131,10 +139,8 @@ private:
             listing(step).text = raft::sideBySide(pictureWords().say(text), listing(step).text);
             return;
         }
-        raft::addSentences(text, raft::briefTextOf(step));
-        raft::addSentences(text,
-                           raft::majorityOf(step, source_.timeline().history(branch_).stateAfter(step.event + 1)));
-        listing(step).text = raft::sideBySide(said, pictureWords().say(text));
+        raft::addSentences(text, raft::textAfterMention(step));
+        listing(step).text = raft::sideBySide(said, wordsOf(text, step, source_.timeline().history(branch_)));
     }
 
     /// A video has time for a few words at each step's own moment.
@@ -142,7 +148,7 @@ private:
         for (const raft::StoryStep* each : named) {
             ExportedStep& listed = listing(*each);
             listed.text = pictureWords().say(raft::mentionOf(*each, next, false));
-            listed.parts = {.rank = 1, .isRoutine = true, .shortest = each->kind == Kind::detail ? "" : listed.text};
+            listed.parts = {.rank = 1, .isRoutine = true, .shortest = raft::leavesNoTrace(*each) ? "" : listed.text};
             listed.isProposed = true;
         }
     }

@@ -11,6 +11,9 @@ namespace raftarium {
 /// The line of a step of the story. It must be in the list.
 ExportedStep& listingOf(const raft::StoryStep& step, raft::BranchId branch, ExportedSteps& steps);
 
+/// A text of this step as its line has it: a commit also says who has made it possible.
+std::string wordsOf(raft::Text text, const raft::StoryStep& step, const raft::BranchHistory& history);
+
 /// Names those that are not proposed, unless the author has decided about them: at the start of the next picture's
 /// text, or at their own moment in a video.
 void mentionMissingSteps(ExportSource& source, raft::BranchId branch, const std::vector<raft::StoryStep>& story,

@@ -142,6 +142,39 @@ TEST_F(EditingSteps, AFirstCaptionAddsToTheProposedSteps) {
     EXPECT_EQ(ticked(), QStringList("Look") + proposed);
 }
 
+TEST_F(EditingSteps, AStepThatIsOnlyNamedHasHalfATickAndCanBeDropped) {
+    actScene();
+    for (raft::ServerId server = 1; server <= 5; ++server) {
+        for (const char* verb : {"Stop S%1", "Restart S%1"}) {
+            if (server != cluster().leader() && cluster().findHost(server)->stopped == (*verb == 'R'))
+                chooseFromStage(scene::serverId(server), {qPrintable(QString(verb).arg(server))});
+            session().seek(session().events() + 20);
+        }
+    }
+    openSteps(ExportPurpose::paper);
+    int row = 0;
+    while (row < list_->count() && list_->item(row)->checkState() != Qt::PartiallyChecked)
+        ++row;
+    ASSERT_LT(row, list_->count());
+    const QString words = list_->item(row)->text().section(". ", 0, 0);
+    const qsizetype named = ticked().filter(words).size();
+    EXPECT_TRUE(named > 0 && dialog_->findChild<QWidget*>("namedHint")->isVisible());
+    for (const Qt::CheckState next : {Qt::Checked, Qt::Unchecked, Qt::PartiallyChecked}) {
+        toggle(row);
+        EXPECT_EQ(list_->item(row)->checkState(), next);
+        EXPECT_EQ(ticked().filter(words).size(), named - (next == Qt::Unchecked ? 1 : 0));
+    }
+}
+
+TEST_F(EditingSteps, TheTitleBoxProposesTheTitleOfTheExport) {
+    electLeader();
+    chooseFromStage(scene::serverId(cluster().leader()), {qPrintable(QString("Stop S%1").arg(cluster().leader()))});
+    openSteps(ExportPurpose::slides);
+    // The election is still to come in the window.
+    EXPECT_EQ(dialog_->findChild<QLineEdit*>("exportTitle")->placeholderText().toStdString(),
+              "A new election after a crash");
+}
+
 TEST_F(EditingSteps, AProposalIsNotRememberedAsAChoice) {
     actScene();
     key(Qt::Key_Left);

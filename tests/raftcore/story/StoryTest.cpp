@@ -78,14 +78,14 @@ TEST_F(Story, APartitionFoldsIntoItsActionsAndOutcomes) {
                      "A client sends x=1 to S2, and it is committed.\n"
                      "The network splits, and cuts off S2 and S3. S2 still leads, but with only 2 of 5 servers it "
                      "cannot commit.\n"
-                     "A client sends x=2 to S2. S2 cannot commit that.\n"
+                     "A client sends x=2 to S2. S2 can copy it only to S3, and cannot commit that.\n"
                      "After 2 failed elections, S1 wins term 4. S2 has not heard of term 4, and still "
                      "acts as leader. The new leader does not hold x=2.\n"
                      "A client sends x=3 to S1, and it is committed. x=2 is lost: a different entry is committed in "
                      "its place.\n"
                      "The network heals.\n"
                      "S2 hears of term 4, and steps down. S2 and S3 have caught up. They gave up x=2.\n"
-                     "S1 leads term 4, and x is 3. All servers have the same log.");
+                     "S1 leads term 4, and x is 3. All servers have the same log. Nothing that was committed is lost.");
 }
 
 TEST_F(Story, ShorteningKeepsTheCausesOfALoss) {
@@ -118,7 +118,7 @@ TEST_F(Story, CommandsThatAServerMissesAreOneStep) {
 
 TEST_F(Story, AStuckCommandThatALaterLeaderCommitsIsNeverLost) {
     openShipped("committed-by-the-next-leader");
-    EXPECT_TRUE(says("S1 cannot commit that") && says("x=1 is committed.")) << all();
+    EXPECT_TRUE(says("and cannot commit that") && says("x=1 is committed.")) << all();
     EXPECT_FALSE(says("lost"));
 }
 

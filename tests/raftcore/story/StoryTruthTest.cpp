@@ -173,6 +173,16 @@ private:
                    later.server(record.server).persistent.currentTerm == now.server(first).persistent.currentTerm;
         };
         expectNever("cannot win", winsItsTerm);
+        if (step.kind == StoryKind::stuck) {
+            const IndexedEntry& entry = step.commands.front();
+            const ServerSet reached = story::reachOf(now, first, MessageKind::appendEntries);
+            expectNever("can copy it only to", [&](const Cluster& later, const EventRecord& record) {
+                const Host* host = later.findHost(record.server);
+                const Log& log = host ? host->server.state().persistent.log : later.committed();
+                return host && !reached.contains(record.server) && log.has(entry.index) &&
+                       log.at(entry.index) == entry.entry && later.server(first).role == Role::leader;
+            });
+        }
         expectNever("nobody has a majority", winsItsTerm);
         expectNever("nobody can be elected", [](const Cluster& /*later*/, const EventRecord& record) {
             return (record.marks & mark::kLeader) != 0;

@@ -299,6 +299,80 @@ TEST_F(ActedScenes, ARewordedPanelKeepsTheActionBeforeItOnce) {
     }
 }
 
+TEST_F(ActedScenes, AStuckCommandIsShownWithItsCopies) {
+    act(R"({"at": 300, "do": "partition", "groups": [[2, 3]]}, )" + write(310, "x=1"), 60, 5);
+    const raft::Cluster then = history().stateAfter(stepWith("can copy it only to S2").moment.events);
+    EXPECT_EQ(then.server(2).persistent.log.lastIndex(), 1U);
+    EXPECT_EQ(std::ranges::count_if(arrowsOfStep("can copy it"), &scene::FigureArrow::isLost), 3);
+}
+
+TEST_F(ActedScenes, TheCrossesOfLostMessagesKeepApartInANarrowPanel) {
+    act(R"({"at": 300, "do": "partition", "groups": [[2, 3]]}, )" + write(310, "order=paid"), 60, 5);
+    for (const int width : {250, 300, 400, 900}) {
+        scene::SheetLook look = source_->look({960, 540}, {scene::Part::stage});
+        look.size = {static_cast<double>(width), 340};
+        look.options.layout = scene::Layout::rows;
+        look.options.rowOrder = {1, 4, 5, 2, 3};
+        const scene::Sheet panel = source_->picture(stepWith("can copy it").moment, look, true);
+        std::map<scene::Id, scene::Rect> crosses;
+        for (const scene::Layer& layer : panel.find(scene::Part::stage)->picture.layers) {
+            for (const scene::Primitive& each : layer.primitives) {
+                if (each.id.subject == scene::Subject::loss)
+                    crosses[each.id] = crosses[each.id].united(scene::bounds(each));
+            }
+        }
+        ASSERT_FALSE(crosses.empty());
+        for (const auto& [id, place] : crosses) {
+            for (const auto& [other, otherPlace] : crosses)
+                EXPECT_TRUE(id == other || !place.intersects(otherPlace)) << width;
+        }
+    }
+}
+
+TEST_F(ActedScenes, CandidatesThatFailAlikeShareAStep) {
+    act(R"({"at": 300, "do": "cut", "from": 1, "to": 2}, {"at": 400, "do": "stop", "server": 3},
+           {"at": 1400, "do": "healAll"})",
+        110);
+    EXPECT_TRUE(has(texts(), "S1 and S2 ask for votes, but none of them")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "cannot win"));
+    EXPECT_TRUE(has(texts(), "The two running servers do not reach each other"));
+}
+
+TEST_F(ActedScenes, LeadersThatKeepDeposingEachOtherAreToldInShort) {
+    act(R"({"at": 300, "do": "cut", "from": 3, "to": 1})", 400);
+    EXPECT_TRUE(has(texts(), "S1 no longer hears its leader")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "So it goes on:")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ActedScenes, ALeaderThatRemovesItselfIsSeenToLeadWithoutAVote) {
+    act(write(300, "x=1") +
+            R"(, {"at": 400, "do": "removeServer", "server": 3}, {"at": 900, "do": "stop", "server": 3}, )" +
+            write(1000, "x=2"),
+        180, 4, R"({"jointConsensus": true})");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "no longer counts itself, but leads")) << raft::listOf(told, "\n");
+}
+
+TEST_F(ActedScenes, AFigureShowsTheLeaderAtWorkBeforeItsCrash) {
+    act(write(400, "x=1") + R"(, {"at": 600, "do": "stop", "server": 3}, )" + write(1100, "x=2") +
+            R"(, {"at": 1300, "do": "restart", "server": 3}, {"at": 1500, "do": "submit", "server": 3, "command": "x=3"})",
+        150);
+    EXPECT_EQ(texts(StepsFor::figure).front(), "A client sends x=1 to S3, and it is committed.");
+    EXPECT_TRUE(has(texts(), "Nothing that was committed is lost.")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ActedScenes, EntriesAreNotSeenToGoToAStoppedServerAgainAndAgain) {
+    act(R"({"at": 300, "do": "stop", "server": 4}, )" + write(400, "x=1") +
+            R"(, {"at": 600, "do": "stop", "server": 2})",
+        110, 4);
+    const scene::VideoScript video = gif();
+    const raft::EventIndex crash = stepWith("S2 crashes").moment.events;
+    for (std::size_t frame = 0; frame < video.frames.size(); ++frame) {
+        if (video.frames[frame].events >= crash)
+            EXPECT_EQ(std::ranges::count(factsOf(video, frame).messages, 4U, &scene::MessageFact::to), 0) << frame;
+    }
+}
+
 TEST(CaptionDetails, VotersAreNotVotes) {
     EXPECT_FALSE(scene::detailsIn("2 of 3 voters are up.").votes);
     EXPECT_TRUE(scene::detailsIn("The voters have voted.").votes);

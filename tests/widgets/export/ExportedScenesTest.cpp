@@ -188,7 +188,7 @@ TEST_F(StepsOfExports, APausedLeaderHearsALateRequestAndCatchesUp) {
              .value());
 
     EXPECT_TRUE(has(texts(StepsFor::figure), "from a late request for its vote")) << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(texts(StepsFor::figure).back().ends_with("caught up: it got x=1."));
+    EXPECT_TRUE(texts(StepsFor::figure).back().ends_with("catches up: it gets x=1."));
 }
 
 TEST_F(StepsOfExports, TheLastMessageOfACrashedLeaderIsNeitherAStepNorDrawnAsLost) {

@@ -63,7 +63,7 @@ TEST_F(UncaptionedRun, AsAFigureShowsTheWinningVotesAndExplainsTheServers) {
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     const QByteArray figure = file.readAll();
 
-    for (const char* text : {">3 of 5 ✓<", "wins term", ">leader<", ">follower, with", ">candidate<", ">stopped<"})
+    for (const char* text : {">3 of 5 ✓<", "wins term", ">leader<", ">follower with", ">candidate<", ">stopped<"})
         EXPECT_TRUE(figure.contains(text)) << text;
     EXPECT_TRUE(figure.contains(">(f) ") && !figure.contains(">(g) ")) << "a figure has at most six steps";
 }

@@ -143,6 +143,10 @@ QWidget* ExportDialog::makeSteps(Session& session) {
     QVBoxLayout* column = makeColumn(box, {}, 4);
     column->addWidget(hint);
     column->addWidget(steps_, 1);
+    namedHint_ =
+        makeParagraph("namedHint", tr("A step with half a tick has no picture. The next one's text names it."));
+    namedHint_->hide();
+    column->addWidget(namedHint_);
     connect(steps_, &QListWidget::itemSelectionChanged, this, &ExportDialog::showSelectedStep);
     connect(steps_, &ExportStepList::tickWanted, this, &ExportDialog::tickWanted);
     connect(steps_, &ExportStepList::captionWanted, &session, &Session::setCaptionAt);
@@ -285,6 +289,10 @@ void ExportDialog::showProblem(const QString& problem) {
 void ExportDialog::showPlan(const std::shared_ptr<PlannedExport>& plan, const QString& problem) {
     showProblem(problem);
     steps_->showSteps(plan->steps);
+    namedHint_->setVisible(std::ranges::any_of(plan->steps, &ExportedStep::isOnlyNamed));
+    // An export can go on beyond the window's moment, and what happens there can change its title.
+    if (plan->source && isRun() && plan->settings.ownTitle.empty())
+        ownTitle_->setPlaceholderText(QString::fromStdString(plan->source->title()));
     if (!problem.isEmpty())
         return;
     const auto frames = static_cast<int>(lengthOf(plan->film));

@@ -108,6 +108,7 @@ private:
     /// The plan that the exact preview shows, once there is one.
     std::shared_ptr<PlannedExport> plan_;
     QLineEdit* ownTitle_ = nullptr;
+    QLabel* namedHint_ = nullptr;
     QString runTitle_;
     /// The name that the title gives the file.
     QString proposedName_;

@@ -14,6 +14,10 @@ namespace {
 
 bool isEnterKey(const QKeyEvent& event) { return event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter; }
 
+Qt::CheckState checkStateOf(const ExportedStep& step) {
+    return step.isShown() ? Qt::Checked : step.isOnlyNamed() ? Qt::PartiallyChecked : Qt::Unchecked;
+}
+
 /// Edits a step on as many lines as it has in the list. Enter takes the text.
 class StepTextDelegate : public QStyledItemDelegate {
 public:
@@ -81,9 +85,10 @@ void ExportStepList::showSteps(ExportedSteps steps) {
     for (int row = 0; const ExportedStep& step : steps_) {
         QListWidgetItem* line = row < count() ? item(row) : new QListWidgetItem(this);
         ++row;
-        line->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsUserCheckable | Qt::ItemIsEditable);
+        line->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsUserCheckable | Qt::ItemIsEditable |
+                       (step.isNamed && !step.isProposed ? Qt::ItemIsUserTristate : Qt::NoItemFlags));
         line->setText(QString::fromStdString(step.text));
-        line->setCheckState(step.isShown() ? Qt::Checked : Qt::Unchecked);
+        line->setCheckState(checkStateOf(step));
         line->setForeground(palette().brush(step.isShown() ? QPalette::Text : QPalette::PlaceholderText));
         if (step.moment == before)
             setCurrentItem(line);
@@ -115,16 +120,18 @@ void ExportStepList::followItem(QListWidgetItem* item) {
     const QString text = item->text().simplified();
     const bool isReworded = text != QString::fromStdString(step.text).simplified();
     // Whoever rewords a step wants to see it.
-    const bool isShown = item->checkState() == Qt::Checked || (isReworded && !text.isEmpty());
+    const Qt::CheckState wanted = isReworded && !text.isEmpty() ? Qt::Checked : item->checkState();
     if (isReworded) {
         step.text = text.toStdString();
         step.isProposed = step.isProposed || !text.isEmpty();
         emit captionWanted(step.moment, text);
     }
-    if (isShown != step.isShown()) {
-        step.tick = isShown == step.isProposed ? std::nullopt : std::optional(isShown);
-        emit tickWanted(step.moment, step.tick);
-    }
+    if (wanted == checkStateOf(step))
+        return;
+    step.tick.reset();
+    if (wanted != checkStateOf(step))
+        step.tick = wanted == Qt::Checked;
+    emit tickWanted(step.moment, step.tick);
 }
 
 } // namespace raftarium

@@ -122,6 +122,8 @@ struct ViewOptions {
     bool hideHeartbeats = false;
     /// Shows the keys and values of each server's state machine beside it.
     bool showKeys = false;
+    /// Marks the committed entries that a server has applied.
+    bool showsApplied = true;
     /// For somebody who plays: each server in the ring shows the value that it changed last, and entries their
     /// commands.
     bool showsData = false;

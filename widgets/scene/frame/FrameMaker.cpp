@@ -217,6 +217,18 @@ static void addEarlierVotes(const raft::Message& last, const raft::Cluster& clus
     }
 }
 
+/// A command that reaches one follower was sent to the others, too.
+static void addOtherCopies(const raft::InFlight& copy, const raft::Cluster& cluster, const raft::BranchHistory& history,
+                           EventBook& book, std::vector<FigureArrow>& arrows) {
+    if (copy.message->kind() != raft::MessageKind::appendEntries || copy.cause >= cluster.eventCount() ||
+        (history.record(copy.cause).marks & raft::mark::kClient) == 0)
+        return;
+    for (const raft::InFlight& flight : book.at(copy.cause).event.sent) {
+        if (flight.message->kind() == copy.message->kind() && flight.id != copy.id)
+            arrows.push_back(arrowUnderWay(flight, cluster));
+    }
+}
+
 std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& cluster) const {
     constexpr std::uint16_t kMajority = raft::mark::kLeader | raft::mark::kCommit;
     const raft::BranchHistory& history = timeline_.history();
@@ -264,6 +276,8 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
         if ((answer.message->isDenial() || isLost) && (last.record.marks & raft::mark::kStepDown) == 0)
             arrows.back() = arrowUnderWay(answer, cluster);
     }
+    if (last.record.kind == raft::EventKind::deliver)
+        addOtherCopies(*last.message, cluster, history, book_, arrows);
     // The reply that completes a majority stands for all that belong to it.
     const raft::Message& deciding = *last.message->message;
     const bool hasMajority = deciding.isReply() && (last.record.marks & kMajority) != 0;

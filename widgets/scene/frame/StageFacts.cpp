@@ -48,7 +48,8 @@ void readTimer(const raft::Host& host, const raft::Timing& timing, raft::Time ti
     }
 }
 
-void readTail(const raft::Host& host, const raft::Cluster& cluster, ServerFact& fact) {
+void readTail(const raft::Host& host, const Frame& frame, ServerFact& fact) {
+    const raft::Cluster& cluster = frame.cluster;
     const raft::ServerState& state = host.server.state();
     const raft::Log log = host.compactedLog();
     const raft::Index last = log.lastIndex();
@@ -58,7 +59,8 @@ void readTail(const raft::Host& host, const raft::Cluster& cluster, ServerFact& 
     fact.snapshotIndex = base;
     fact.snapshotTerm = log.baseTerm();
     for (raft::Index index = first; index <= last; ++index)
-        fact.tail.push_back(entryFact(cluster, index, log.at(index), entryState(state, cluster.committed(), index)));
+        fact.tail.push_back(entryFact(cluster, index, log.at(index),
+                                      shownState(entryState(state, cluster.committed(), index), frame.options)));
 }
 
 /// The longest write time on a slow disk; 0 if the disk is not slow.
@@ -132,7 +134,7 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     // An audience would take the dots of such a timer for the dashes of a candidate.
     if (frame.options.presentation && fact.timer == TimerKind::manual)
         fact.timer = TimerKind::none;
-    readTail(host, frame.cluster, fact);
+    readTail(host, frame, fact);
     fact.clockSpeed = host.clock.speed();
     fact.disk = {host.diskState == raft::DiskState::full, slowWrite(frame.cluster, host)};
     if ((frame.options.showKeys || frame.options.lesson.showsValues) && !host.stopped)
@@ -432,6 +434,10 @@ EntryState entryState(const raft::ServerState& server, const raft::Log& committe
     const bool isSafe =
         known <= std::min(committed.lastIndex(), log.lastIndex()) && committed.termAt(known) == log.termAt(known);
     return isSafe ? EntryState::committed : EntryState::uncommitted;
+}
+
+EntryState shownState(EntryState state, const ViewOptions& options) {
+    return state == EntryState::applied && !options.showsApplied ? EntryState::known : state;
 }
 
 std::string shortCommand(const raft::Entry& entry) {

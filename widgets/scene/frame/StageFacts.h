@@ -306,6 +306,8 @@ std::vector<LostFact> lostFacts(const Frame& frame);
 /// The progress of the entry at `index` of a server's log, which must hold it. `committed` is the cluster's committed
 /// log.
 EntryState entryState(const raft::ServerState& server, const raft::Log& committed, raft::Index index);
+/// The look that a picture gives to a state.
+EntryState shownState(EntryState state, const ViewOptions& options);
 
 /// An entry's command, shortened for a cell: "x=1", "x?", "−x", "x 1→2"; empty for a no-op, a configuration or a
 /// command without a name.

@@ -356,7 +356,7 @@ constexpr double kEntrySample = 50;
 
 const std::vector<FigureItem> kFigureSamples{
     {&Samples::leader, QT_TRANSLATE_NOOP("text", "leader")},
-    {&Samples::follower, QT_TRANSLATE_NOOP("text", "follower, with its election timer")},
+    {&Samples::follower, QT_TRANSLATE_NOOP("text", "follower with timer")},
     {&Samples::manualTimer, QT_TRANSLATE_NOOP("text", "timer that is run by hand")},
     {&Samples::candidate, QT_TRANSLATE_NOOP("text", "candidate")},
     {&Samples::preCandidate, QT_TRANSLATE_NOOP("text", "pre-candidate")},
@@ -371,7 +371,7 @@ const std::vector<FigureItem> kFigureSamples{
     {Badge{BadgeKind::blocked, {}}, QT_TRANSLATE_NOOP("text", "blocked messages")},
     {Badge{BadgeKind::keys, {}}, QT_TRANSLATE_NOOP("text", "the value that this server has applied")},
     {EntryState::uncommitted, QT_TRANSLATE_NOOP("text", "not committed"), kEntrySample},
-    {EntryState::committed, QT_TRANSLATE_NOOP("text", "committed, but this server does not know"), kEntrySample},
+    {EntryState::committed, QT_TRANSLATE_NOOP("text", "committed, server unaware"), kEntrySample},
     {EntryState::known, QT_TRANSLATE_NOOP("text", "committed"), kEntrySample},
     {EntryState::applied, QT_TRANSLATE_NOOP("text", "committed and applied"), kEntrySample},
     {EntryState::lost, QT_TRANSLATE_NOOP("text", "an entry of term %1 stood here before"), 66},
@@ -552,7 +552,7 @@ Picture legend(const std::vector<KeyHint>& keys, double textScale, const Canvas&
 }
 
 /// The samples that explain what is drawn for a thing.
-static std::vector<Samples::Sample> samplesFor(const Id& id, const raft::Cluster& cluster, const StageFacts& facts,
+static std::vector<Samples::Sample> samplesFor(const Id& id, const Frame& frame, const StageFacts& facts,
                                                bool hasSmallDiscs) {
     std::vector<Samples::Sample> samples;
     const auto addIf = [&samples](bool isUsed, const Samples::Sample& sample) {
@@ -589,9 +589,10 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const raft::Cluster
     }
     for (const Badge& badge : badgesOf(*server, Words()))
         addIf(id.subject == Subject::condition, badge);
+    const raft::Cluster& cluster = frame.cluster;
     const raft::ServerState& state = cluster.server(id.server);
     if (id.subject == Subject::entry && state.persistent.log.has(id.number)) {
-        samples.emplace_back(entryState(state, cluster.committed(), id.number));
+        samples.emplace_back(shownState(entryState(state, cluster.committed(), id.number), frame.options));
         addIf(state.persistent.log.at(id.number).configuration() != nullptr, &Samples::configuration);
     }
     return samples;
@@ -647,7 +648,7 @@ LegendMarks marksIn(const Picture& picture, const Frame& frame) {
     const bool hasSmallDiscs = serverTexts > facts.servers.size() && serverTexts <= 2 * facts.servers.size();
     LegendMarks marks;
     for (const Id& id : things) {
-        for (const Samples::Sample& sample : samplesFor(id, cluster, facts, hasSmallDiscs)) {
+        for (const Samples::Sample& sample : samplesFor(id, frame, facts, hasSmallDiscs)) {
             for (std::size_t item = 0; item < kFigureSamples.size(); ++item) {
                 if (std::visit(isAlike, kFigureSamples[item].sample, sample) &&
                     marks.try_emplace(item, exampleOf(id, cluster, facts)).second)

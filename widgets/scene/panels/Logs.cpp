@@ -280,7 +280,7 @@ LogGeometry logGeometry(const Frame& frame, LogScroll scroll, const Canvas& canv
     const double wanted = placeCells(geometry, frame, canvas, besideCommit);
     const auto all = static_cast<double>(geometry.columns);
     const bool canShowAll = all * (kTermColumn * geometry.texts.unit + kCellGap) <= geometry.cells.width;
-    const double fewest = frame.options.inWindow && !canShowAll ? kFewestColumns : std::max(kFewestColumns, all);
+    const double fewest = frame.options.inWindow && !canShowAll ? kFewestColumns : all;
     const double share =
         std::max(std::floor(geometry.cells.width / fewest) - kCellGap, kTermColumn * geometry.texts.unit);
     geometry.cell.width = std::min(wanted, share);

@@ -19,11 +19,6 @@ double lengthOf(const Beats& beats, const ScriptPlan& plan) {
     return seconds;
 }
 
-bool endsEarly(const Beats& beats, std::size_t beat, const raft::BranchHistory& history) {
-    return beat + 1 < beats.size() && beats[beat].until != raft::kNoEvent &&
-           history.timeAfter(beats[beat].until + 1) < history.timeAfter(beats[beat + 1].events);
-}
-
 void setMoves(Beats& beats, const ScriptPlan& plan, double speed, double most) {
     for (Beat& beat : beats)
         beat.moves = plan.speed ? beat.way.secondsAt(speed) : std::min(most, beat.way.secondsAt(speed));

@@ -32,8 +32,7 @@ using Beats = std::vector<Beat>;
 double readingTimeOf(const SheetText& text);
 /// In seconds, with the title.
 double lengthOf(const Beats& beats, const ScriptPlan& plan);
-/// Whether a text stops being true before the next one comes.
-bool endsEarly(const Beats& beats, std::size_t beat, const raft::BranchHistory& history);
+
 /// Plays at this speed, but for at most `most` seconds between two texts.
 void setMoves(Beats& beats, const ScriptPlan& plan, double speed, double most = kLongestMove);
 

@@ -35,6 +35,14 @@ static bool isVoteForLeader(const raft::EventRecord& record, const raft::Cluster
            next->message->term == host->server.state().persistent.currentTerm;
 }
 
+/// A leader sends its entries to a stopped server again and again. Only their first way is worth watching.
+static bool isResentToStopped(const raft::EventRecord& record, const raft::Cluster& cluster,
+                              const raft::BranchHistory& history) {
+    const raft::Host* host = record.kind == raft::EventKind::lose ? cluster.findHost(record.server) : nullptr;
+    return host && host->stopped && record.cause < record.index &&
+           (history.record(record.cause).marks & (raft::mark::kClient | raft::mark::kElection)) == 0;
+}
+
 /// The message that a cut or blocked link loses in this event; null for other events. `cluster` is as it is before.
 static const raft::Message* swallowedIn(const raft::EventRecord& record, const raft::Cluster& cluster) {
     if (record.kind != raft::EventKind::lose || record.cause >= record.index)
@@ -126,7 +134,8 @@ std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from,
         };
         const auto before = looks();
         // Under a text that names the winner's voters, the votes that come too late would be taken for theirs.
-        const bool isTooLate = isOfSteps && isVoteForLeader(record, cursor.cluster());
+        const bool isTooLate = isOfSteps && (isVoteForLeader(record, cursor.cluster()) ||
+                                             isResentToStopped(record, cursor.cluster(), timeline.history()));
         cursor.seek(timeline.branch(), event + 1);
         finder.note(record, !isTooLate && before != looks(), isTooLate);
     }

@@ -23,6 +23,12 @@ constexpr double kShortestMove = 1.2;
 /// With at most this many changes before the next caption, that caption is enough.
 constexpr std::size_t kSoon = 3;
 
+/// Whether a text stops being true before the next one comes.
+bool endsEarly(const Beats& beats, std::size_t beat, const raft::BranchHistory& history) {
+    return beat + 1 < beats.size() && beats[beat].until != raft::kNoEvent &&
+           history.timeAfter(beats[beat].until + 1) < history.timeAfter(beats[beat + 1].events);
+}
+
 class CaptionsScript {
 public:
     CaptionsScript(raft::Timeline& timeline, const ScriptPlan& plan, const Words& words)

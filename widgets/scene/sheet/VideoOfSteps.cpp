@@ -197,12 +197,16 @@ private:
         const auto next = std::partition_point(steps_.begin(), steps_.end(),
                                                [event](const ScriptStep& each) { return each.events <= event; });
         const auto isAhead = [&](raft::EventIndex unticked) { return event < unticked && unticked < next->events; };
-        return next == steps_.end() || (!next->has(Cut::way) && !next->has(Cut::step) &&
-                                        std::none_of(plan_.unticked.begin(), plan_.unticked.end(), isAhead));
+        // What the step before has sent is what its text is about.
+        const bool isOfLast = next != steps_.begin() && !std::prev(next)->has(Cut::step) &&
+                              wayOf(history_.record(event)).first == std::prev(next)->events - 1;
+        return next == steps_.end() || isOfLast ||
+               (!next->has(Cut::way) && !next->has(Cut::step) &&
+                std::none_of(plan_.unticked.begin(), plan_.unticked.end(), isAhead));
     }
 
     /// A video that ends on a commit goes on under that text, until the followers have heard of it.
-    void addAfterplay() {
+    void showCommitSpreading() {
         constexpr int kOtherMatters =
             kCaptionEnds | raft::mark::kElection | raft::mark::kAction | raft::mark::kClient | raft::mark::kDeleted;
         Beat last = beats_.back();
@@ -228,7 +232,7 @@ private:
             else if (!beats_.empty())
                 beats_.back().until = std::min(beats_.back().until, steps_[i].events - 1);
         }
-        addAfterplay();
+        showCommitSpreading();
         std::vector<News> played;
         std::copy_if(news_.events.begin(), news_.events.end(), std::back_inserter(played),
                      [this](const News& each) { return isPlayed(each.event); });

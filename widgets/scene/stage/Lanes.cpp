@@ -4,6 +4,7 @@
 #include "widgets/scene/stage/MessageArrows.h"
 
 #include <map>
+#include <set>
 
 // The further apart two rows are, the further out is their lane. So the lanes of one server never cross each other.
 
@@ -64,6 +65,22 @@ Route laneBetween(const StageLayout& layout, raft::ServerId from, raft::ServerId
     return {{x, ports[0].y + inset}, {x, ports[1].y - inset}, {}, ports};
 }
 
+double spreadLanes(std::vector<Route>& lanes, const StageLayout& layout) {
+    // In sizes of a message.
+    constexpr double kWidestStep = 1.4;
+    std::set<double, std::greater<>> used;
+    for (const Route& each : lanes)
+        used.insert(each.from.x);
+    const double gaps = std::max(1.0, static_cast<double>(used.size()) - 1);
+    const double step =
+        std::min(kWidestStep * layout.sizes.glyph, (layout.rows->lanes.width - 2 * laneMargin(layout)) / gaps);
+    for (Route& each : lanes) {
+        const auto further = static_cast<double>(std::distance(used.begin(), used.find(each.from.x)));
+        each.from.x = each.to.x = layout.rows->lanes.right() - laneMargin(layout) - further * step;
+    }
+    return step;
+}
+
 std::vector<Point> laneLine(const Route& lane, std::optional<Point> end) {
     static constexpr double kCornerRadius = 12;
     const auto corner = [](Point port, Point upright) {
@@ -88,8 +105,8 @@ void drawBusyLanes(Sketch& sketch, const StageFacts& facts, const StageLayout& l
         const bool matters = message.shape != MessageShape::heartbeat && !message.isClients;
         if (!layout.hasRoute(message.from, message.to))
             continue;
-        if (!message.isClients && facts.sideOf(message.from) != facts.sideOf(message.to))
-            drawLaneToPartition(sketch, message, facts, layout, theme.term(matters ? message.term : 0).line);
+        if (!message.isClients && isWayBroken(message, facts))
+            drawBrokenLane(sketch, message, facts, layout, theme.term(matters ? message.term : 0).line);
         else
             lanes[{matters, message.from, message.to}] = theme.term(matters ? message.term : 0).line;
     }

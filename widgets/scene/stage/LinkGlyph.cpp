@@ -167,6 +167,11 @@ std::vector<Id> busyLinks(const StageFacts& facts) {
 
 void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layout, const Division& division) {
     const bool drawsAll = drawsPlainLinks(facts) && !layout.rows;
+    // Beside a cut link, it matters which ones still work. Only few lanes can be told apart.
+    constexpr std::size_t kMostWithLanes = 4;
+    const auto isCut = [](const LinkFact& each) { return each.up.cut || each.down.cut; };
+    const bool drawsWholeLanes = facts.servers.size() <= kMostWithLanes && facts.sides.empty() &&
+                                 std::any_of(facts.links.begin(), facts.links.end(), isCut);
     std::vector<Point> signs;
     auto remarkable = facts.links.begin();
     const auto isNext = [&](raft::ServerId low, raft::ServerId high) {
@@ -187,7 +192,7 @@ void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layou
                 const bool isIdle =
                     facts.servers[i].health == Health::stopped || facts.servers[j].health == Health::stopped;
                 LinkGlyph{link, line, layout, place, isIdle, isParted}.draw(sketch);
-            } else if (drawsAll) {
+            } else if (drawsAll || drawsWholeLanes) {
                 const Route line = linkLine(layout, low, high);
                 sketch.show(linkId(low, high));
                 drawRoute(sketch, line, {sketch.theme().line, 1.2, {}});

@@ -13,6 +13,8 @@ using ArrowLine = std::vector<Point>;
 
 /// How much of its way a lost message gets.
 constexpr double kLostAfter = 0.6;
+/// On closer lanes, a message covers its neighbour's line. In sizes of a message.
+constexpr double kLeastLaneStep = 0.75;
 
 double lengthOfArrow(const ArrowLine& line) {
     double length = 0;
@@ -76,15 +78,23 @@ double lengthUntilLost(const ArrowLine& line, const MessageFact& message, const 
     const double whole = lengthOfArrow(line);
     const std::size_t side = facts.sideOf(message.from);
     const bool isParted = layout.find(message.from) && layout.find(message.to) && side != facts.sideOf(message.to);
-    for (int step = 1; isParted && step < kSteps; ++step) {
-        const Point at = beginningOf(line, whole * step / kSteps).back();
+    const auto isBeyond = [&](double length) {
+        const Point at = beginningOf(line, length).back();
         const auto isNearer = [at](const Seat& one, const Seat& other) {
             return distance(one.center, at) < distance(other.center, at);
         };
-        if (facts.sideOf(std::min_element(layout.seats.begin(), layout.seats.end(), isNearer)->id) != side)
-            return whole * step / kSteps;
+        return facts.sideOf(std::min_element(layout.seats.begin(), layout.seats.end(), isNearer)->id) != side;
+    };
+    for (int step = 1; isParted && step < kSteps; ++step) {
+        double length = whole * step / kSteps;
+        if (!isBeyond(length))
+            continue;
+        while (length > whole * (step - 1) / kSteps && isBeyond(length - 1))
+            length -= 1;
+        return length;
     }
-    return kLostAfter * whole;
+    // In rows, the sign of a cut is in the middle of its lane.
+    return (layout.rows && isWayBroken(message, facts) ? 0.5 : kLostAfter) * whole;
 }
 
 /// The glyph at this distance from the arrow's beginning.
@@ -94,8 +104,44 @@ DrawnMessage glyphOnArrow(const DrawnArrow& arrow, double along, const StageLayo
     const double glyph = layout.sizes.glyph;
     MessagePose pose{piece.to, piece.angle(), glyph, layout.sizes.texts.least};
     if (layout.rows)
-        pose.uprightWidth = 2 * std::min(laneMargin(layout), std::max(layout.rows->laneStep, 0.8 * glyph));
-    return {arrow.fact, piece, pose, layout.rows ? uprightReach(glyph) : glyphReach(*arrow.fact, glyph)};
+        pose.uprightWidth = 2 * std::min(laneMargin(layout), std::max(arrow.laneStep, 0.8 * glyph));
+    DrawnMessage drawn{arrow.fact, piece, pose, layout.rows ? uprightReach(glyph) : glyphReach(*arrow.fact, glyph)};
+    drawn.count = arrow.count;
+    return drawn;
+}
+
+/// A figure has few messages, so they take the room of the lanes that are empty.
+void spreadArrows(std::vector<DrawnArrow>& arrows, const StageLayout& layout) {
+    std::vector<Route> lanes;
+    lanes.reserve(arrows.size());
+    for (const DrawnArrow& each : arrows)
+        lanes.push_back(laneBetween(layout, each.fact->from, each.fact->to));
+    const double step = spreadLanes(lanes, layout);
+    for (std::size_t i = 0; i < arrows.size(); ++i) {
+        arrows[i].line = laneLine(lanes[i]);
+        arrows[i].laneStep = step;
+    }
+}
+
+/// Makes one arrow of the messages of a kind that a server sends up, or down, into a partition.
+std::vector<DrawnArrow> withLossesAsOne(const std::vector<DrawnArrow>& arrows, const StageFacts& facts) {
+    const auto isStopped = [&facts](const DrawnArrow& each) {
+        return each.fact->isLost && !each.fact->isClients &&
+               facts.sideOf(each.fact->from) != facts.sideOf(each.fact->to);
+    };
+    const auto goesUp = [](const DrawnArrow& each) { return each.line.back().y < each.line.front().y; };
+    std::vector<DrawnArrow> fewer;
+    for (const DrawnArrow& arrow : arrows) {
+        const auto same = std::find_if(fewer.begin(), fewer.end(), [&](const DrawnArrow& each) {
+            return isStopped(arrow) && isStopped(each) && each.fact->from == arrow.fact->from &&
+                   each.fact->shape == arrow.fact->shape && goesUp(each) == goesUp(arrow);
+        });
+        if (same == fewer.end())
+            fewer.push_back(arrow);
+        else
+            ++same->count;
+    }
+    return fewer;
 }
 
 } // namespace
@@ -103,11 +149,21 @@ DrawnMessage glyphOnArrow(const DrawnArrow& arrow, double along, const StageLayo
 std::vector<DrawnArrow> arrowsOf(const StageFacts& facts, const StageLayout& layout) {
     std::vector<DrawnArrow> arrows;
     for (const MessageFact& message : facts.messages) {
-        if (!facts.hasArrows || !layout.hasRoute(message.from, message.to))
-            continue;
-        const ArrowLine line = lineOfArrow(message, facts, layout);
-        arrows.push_back(
-            {&message, message.isLost ? beginningOf(line, lengthUntilLost(line, message, facts, layout)) : line});
+        if (facts.hasArrows && layout.hasRoute(message.from, message.to))
+            arrows.push_back({&message, lineOfArrow(message, facts, layout), layout.rows ? layout.rows->laneStep : 0});
+    }
+    // A link that is cut or slow is drawn on its usual lane, and its messages have to stay there.
+    const auto isDrawn = [&facts](const LinkFact& each) { return facts.sideOf(each.low) == facts.sideOf(each.high); };
+    if (layout.rows && !arrows.empty() && std::none_of(facts.links.begin(), facts.links.end(), isDrawn)) {
+        spreadArrows(arrows, layout);
+        if (arrows.front().laneStep < kLeastLaneStep * layout.sizes.glyph) {
+            arrows = withLossesAsOne(arrows, facts);
+            spreadArrows(arrows, layout);
+        }
+    }
+    for (DrawnArrow& each : arrows) {
+        if (each.fact->isLost)
+            each.line = beginningOf(each.line, lengthUntilLost(each.line, *each.fact, facts, layout));
     }
     return arrows;
 }
@@ -175,13 +231,19 @@ Point placeOfLoss(const MessageFact& message, const StageFacts& facts, const Sta
     return beginningOf(whole, lengthUntilLost(whole, message, facts, layout)).back();
 }
 
-void drawLaneToPartition(Sketch& sketch, const MessageFact& message, const StageFacts& facts, const StageLayout& layout,
-                         Color color) {
+bool isWayBroken(const MessageFact& message, const StageFacts& facts) {
+    return facts.sideOf(message.from) != facts.sideOf(message.to) ||
+           std::any_of(facts.links.begin(), facts.links.end(), [&message](const LinkFact& each) {
+               return linkId(each.low, each.high) == linkId(message.from, message.to) &&
+                      (message.from == each.low ? each.up : each.down).cut;
+           });
+}
+
+void drawBrokenLane(Sketch& sketch, const MessageFact& message, const StageFacts& facts, const StageLayout& layout,
+                    Color color) {
     const ArrowLine whole = lineOfArrow(message, facts, layout);
     const double head = arrowHeadOf(layout);
-    // The message itself gets as far as the line, and must not hide the cross.
-    const double length = lengthUntilLost(whole, message, facts, layout) + 0.5 * layout.sizes.glyph + head;
-    const ArrowLine line = beginningOf(whole, std::min(length, lengthOfArrow(whole) - 2 * head));
+    const ArrowLine line = beginningOf(whole, lengthUntilLost(whole, message, facts, layout));
     sketch.show(linkId(message.from, message.to));
     sketch.polyline(line, {color, 1.3 * layout.sizes.texts.unit, {}});
     sketch.cross(line.back(), head, {sketch.theme().danger, head / 2, {}});
@@ -191,7 +253,7 @@ void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const Sta
     const Theme& theme = sketch.theme();
     const double head = arrowHeadOf(layout);
     const double width = std::min(2.4 * layout.sizes.texts.unit, head / 2.4);
-    for (const auto& [fact, line] : arrows) {
+    for (const auto& [fact, line, laneStep, count] : arrows) {
         const Color color = theme.term(fact->isClients ? 0 : fact->term).line;
         const Point tip = line.back();
         sketch.show(linkId(fact->from, fact->to));

@@ -10,6 +10,10 @@ struct DrawnArrow {
     const MessageFact* fact = nullptr;
     /// Up to its tip, or to the cross of a lost message.
     std::vector<Point> line;
+    /// In rows, the distance to the arrow beside it.
+    double laneStep = 0;
+    /// For how many messages it stands.
+    std::size_t count = 1;
 };
 
 /// None unless the facts are those of a figure. The arrows point into `facts`.
@@ -28,8 +32,11 @@ void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const Sta
 /// Where the arrow of a lost message would end.
 Point placeOfLoss(const MessageFact& message, const StageFacts& facts, const StageLayout& layout);
 
-/// The lane of a moving message that a partition will stop. It ends in a cross just behind that line.
-void drawLaneToPartition(Sketch& sketch, const MessageFact& message, const StageFacts& facts, const StageLayout& layout,
-                         Color color);
+/// Whether a partition or a cut lies in the way of a message.
+bool isWayBroken(const MessageFact& message, const StageFacts& facts);
+
+/// The lane of a moving message whose way is broken. It ends there, in a cross.
+void drawBrokenLane(Sketch& sketch, const MessageFact& message, const StageFacts& facts, const StageLayout& layout,
+                    Color color);
 
 } // namespace scene

@@ -485,7 +485,8 @@ private:
         std::size_t count = 0;
         while (count < key.size() && takeRoom(canvas_.words.say(key[count].second), sample))
             ++count;
-        key = count == key.size() ? kEntryKey : key;
+        std::sort(key.begin(), key.begin() + static_cast<std::ptrdiff_t>(count),
+                  [](const auto& a, const auto& b) { return a.first < b.first; });
         words_.show({});
         if (const std::string fields = canvas_.words.say(kEntryFields);
             count == kEntryKey.size() && takeRoom(fields, 0))

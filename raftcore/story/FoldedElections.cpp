@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/FoldedElections.h"
+
+#include "raftcore/story/Names.h"
+#include "raftcore/story/StepTexts.h"
+
+#include <algorithm>
+#include <array>
+
+namespace raft::story {
+
+bool isAboutElections(const Steps& steps) {
+    constexpr std::ptrdiff_t kMostLeaders = 3;
+    const auto isOther = [](const StoryStep& each) {
+        return each.kind == StoryKind::command || each.kind == StoryKind::stuck || each.kind == StoryKind::committed ||
+               each.kind == StoryKind::configuration || each.kind == StoryKind::read;
+    };
+    const auto isLeader = [](const StoryStep& each) { return each.kind == StoryKind::leader; };
+    return std::none_of(steps.begin(), steps.end(), isOther) &&
+           std::count_if(steps.begin(), steps.end(), isLeader) <= kMostLeaders;
+}
+
+/// Lets a victory or a refusal say why there was an election, if the candidate's own timeout has begun it.
+static void addTimeout(StoryStep& victory, const StoryStep& attempt) {
+    Text& text = victory.text;
+    if (attempt.text.source == kHearsNoLeader && isRefusedForItsLog(victory) &&
+        victory.servers.front() == attempt.servers.front())
+        addSentences(text, std::exchange(text, attempt.text));
+    if (attempt.text.source != kHearsNoLeader || victory.kind != StoryKind::leader ||
+        victory.servers.front() != attempt.servers.front())
+        return;
+    if (text.source == kWinsWithVote)
+        text.source = kTimesOutWithVote;
+    else if (text.source == kWinsWithVotes)
+        text.source = kTimesOutWithVotes;
+}
+
+/// Whether somebody has begun one of the elections that these steps end with.
+static bool hasTimeoutByHand(StepRun steps) {
+    std::size_t first = steps.size();
+    while (first > 0 && (steps[first - 1].kind == StoryKind::election || steps[first - 1].kind == StoryKind::detail))
+        --first;
+    return first > 0 && first < steps.size() && steps[first - 1].text.source == kTimerRunsOut;
+}
+
+Steps withoutAttempts(const Steps& steps) {
+    Steps result;
+    bool isWonLater = false;
+    for (std::size_t i = steps.size(); i-- > 0;) {
+        const StoryStep& step = steps[i];
+        const bool isAttempt =
+            step.kind == StoryKind::election || (step.kind == StoryKind::noWinner && !isRefusedForItsLog(step));
+        const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == StoryKind::action;
+        const bool failsByHand = step.kind == StoryKind::noWinner && hasTimeoutByHand(StepRun(steps).first(i));
+        if (!isAttempt || !isWonLater || isByHand || failsByHand)
+            result.push_back(step);
+        else if (i > 0)
+            addTimeout(result.back(), step);
+        // The picture of an action or a command would show a candidate of whom nobody has heard.
+        isWonLater = step.kind == StoryKind::leader ||
+                     (isWonLater && step.kind != StoryKind::action && step.kind != StoryKind::command);
+    }
+    std::reverse(result.begin(), result.end());
+    return result;
+}
+
+Steps withoutRepeatedFailures(const Steps& steps) {
+    Steps result;
+    ServerSet hopeless;
+    for (const StoryStep& step : steps) {
+        const bool isByHand = !result.empty() && result.back().event == step.event;
+        if (step.kind != StoryKind::noMajority || isByHand || !hopeless.contains(step.servers.front()))
+            result.push_back(step);
+        for (const ServerId id : step.servers) {
+            if (step.kind == StoryKind::noMajority)
+                hopeless.insert(id);
+            else if (step.kind == StoryKind::leader || step.kind == StoryKind::caughtUp)
+                hopeless.erase(id);
+        }
+    }
+    return result;
+}
+
+Steps withFailuresAsOne(const Steps& steps, const Cluster& names) {
+    const auto continues = [](StepRun run, const StoryStep& next) {
+        return run.back().text.source == kCannotWin && next.text.source == kCannotWin && says(next.text, kRaisesTerm) &&
+               next.servers.front() != run.back().servers.front();
+    };
+    return mergedRuns(steps, continues, [&names](StepRun run) {
+        StoryStep all = unionOf(run, StoryKind::noMajority);
+        ServerSet candidates;
+        for (const StoryStep& step : run)
+            candidates.insert(step.servers.front());
+        all.text = {QT_TRANSLATE_NOOP("text", "%1 ask for votes, but none of them reaches a majority."),
+                    {serverNames(candidates, names)}};
+        addSentences(all.text, QT_TRANSLATE_NOOP("text", "Each new attempt raises their terms."));
+        return all;
+    });
+}
+
+Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubject) {
+    Steps result;
+    for (const StoryStep& step : steps) {
+        result.push_back(step);
+        if (step.kind != StoryKind::leader && !isRefusedForItsLog(step))
+            continue;
+        std::size_t first = result.size() - 1;
+        // After another attempt, the term that the old leader has heard of is no longer the one in the picture.
+        const auto isAttempt = [&](const StoryStep& each) {
+            return each.kind == StoryKind::election ||
+                   (each.kind == StoryKind::noWinner && step.kind == StoryKind::leader);
+        };
+        const auto after = [&unfolded](EventIndex event) {
+            return std::partition_point(unfolded.begin(), unfolded.end(),
+                                        [event](const StoryStep& each) { return each.event <= event; });
+        };
+        // A leader that has removed itself steps down with that commit, long before the election.
+        const bool hasLeft = first > 1 && result[first - 2].kind == StoryKind::configuration &&
+                             result[first - 2].event == result[first - 1].event;
+        const bool givesWay = first > 0 && result[first - 1].kind == StoryKind::stepsDown && !hasLeft &&
+                              (result[first - 1].text.arguments.size() < 2 || result[first - 1].event == step.event ||
+                               std::none_of(after(result[first - 1].event), after(step.event - 1), isAttempt));
+        first -= givesWay ? 1 : 0;
+        if (!isSubject && first > 1 && result[first - 1].kind == StoryKind::election &&
+            result[first - 2].event == result[first - 1].event &&
+            result[first - 1].servers.front() == step.servers.front()) {
+            result.erase(result.begin() + static_cast<std::ptrdiff_t>(first - 1));
+            first -= 2;
+        }
+        StoryStep whole = joined(StepRun(result).subspan(first), step.kind);
+        whole.servers = step.servers;
+        result.resize(first);
+        result.push_back(std::move(whole));
+    }
+    return result;
+}
+
+Steps withTurmoilAsOne(const Steps& steps, const Cluster& names) {
+    constexpr std::size_t kToldWhole = 2;
+    // Each new leader repairs logs, and that is no news either.
+    const auto isOfElections = [](const StoryStep& each) {
+        constexpr std::array kKinds{StoryKind::leader,   StoryKind::stepsDown,  StoryKind::election,
+                                    StoryKind::noWinner, StoryKind::noMajority, StoryKind::repair,
+                                    StoryKind::caughtUp};
+        return std::count(kKinds.begin(), kKinds.end(), each.kind) > 0 || each.text.source == kOldLeaderRefused ||
+               each.text.source == kOfEarlierTerm;
+    };
+    Steps result;
+    for (auto first = steps.begin(); first != steps.end();) {
+        const auto end = std::max(std::next(first), std::find_if_not(first, steps.end(), isOfElections));
+        std::vector<Steps::const_iterator> victories;
+        for (auto each = first; each != end; ++each) {
+            // The first leader of a run has deposed nobody.
+            if (each->kind == StoryKind::leader && each != steps.begin())
+                victories.push_back(each);
+        }
+        if (victories.size() <= kToldWhole) {
+            result.insert(result.end(), std::exchange(first, end), end);
+            continue;
+        }
+        result.insert(result.end(), first, std::next(victories[kToldWhole - 1]));
+        StoryStep& rest = result.emplace_back(*victories.back());
+        // The old leader's stepping down is part of it.
+        if (const auto after = std::next(victories.back());
+            after != end && after->kind == StoryKind::stepsDown && after->servers.front() != rest.servers.front()) {
+            std::tie(rest.event, rest.time) = std::tie(after->event, after->time);
+            victories.back() = after;
+        }
+        rest.text = counted(victories.size() - kToldWhole, kChangesAgain, kKeepsChanging,
+                            {names.nameOf(rest.servers.front()), number(victories.size() - kToldWhole)});
+        result.insert(result.end(), std::next(victories.back()), end);
+        first = end;
+    }
+    return result;
+}
+
+} // namespace raft::story

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/simulation/Cluster.h"
+#include "raftcore/story/StepRuns.h"
+
+// The passes that fold the steps of elections.
+
+namespace raft::story {
+
+/// True if a story has few elections, and nothing else happens.
+bool isAboutElections(const Steps& steps);
+/// Leaves out the attempts that led to a leader. Those stay that somebody has caused, or that fail because of a log.
+Steps withoutAttempts(const Steps& steps);
+/// The story says after each action who cannot win. Once is enough, until the server has been in a won election.
+Steps withoutRepeatedFailures(const Steps& steps);
+/// "S1 and S2 ask for votes, but none of them can win."
+Steps withFailuresAsOne(const Steps& steps, const Cluster& names);
+/// An election takes in the old leader's giving way, and the timeout by hand that began it.
+Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubject);
+/// Where leaders keep deposing each other while nobody acts, the first two are told, and the others in one step.
+Steps withTurmoilAsOne(const Steps& steps, const Cluster& names);
+
+} // namespace raft::story
