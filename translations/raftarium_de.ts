@@ -28916,14 +28916,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Uhr von %1 springt.</translation>
     </message>
     <message>
-        <source>The clock of %1 runs slow.</source>
-        <translation>Die Uhr von %1 geht zu langsam.</translation>
-    </message>
-    <message>
-        <source>The clock of %1 runs fast.</source>
-        <translation>Die Uhr von %1 geht zu schnell.</translation>
-    </message>
-    <message>
         <source>The clock of %1 keeps time again.</source>
         <translation>Die Uhr von %1 geht wieder richtig.</translation>
     </message>
@@ -28934,10 +28926,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The disk of %1 becomes slow.</source>
         <translation>Die Platte von %1 wird langsam.</translation>
-    </message>
-    <message>
-        <source>The disk of %1 is full.</source>
-        <translation>Die Platte von %1 ist voll.</translation>
     </message>
     <message>
         <source>%1 loses all that was on its disk.</source>
@@ -30678,20 +30666,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Antwort: %1</translation>
     </message>
     <message>
-        <source>answer: no value</source>
-        <translation>Antwort: kein Wert</translation>
-    </message>
-    <message>
         <source>no answer</source>
         <translation>keine Antwort</translation>
-    </message>
-    <message>
-        <source>answer: refused</source>
-        <translation>Antwort: abgelehnt</translation>
-    </message>
-    <message>
-        <source>answer: ask %1</source>
-        <translation>Antwort: frag %1</translation>
     </message>
     <message>
         <source>client: %1</source>
@@ -31444,6 +31420,63 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>follower with timer</source>
         <translation>Follower mit Timer</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs slow, so its heartbeats come less often.</source>
+        <translation>Die Uhr von %1 geht zu langsam, also kommen seine Heartbeats seltener.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs slow, so its timers take longer.</source>
+        <translation>Die Uhr von %1 geht zu langsam, also brauchen seine Timer länger.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs fast, so its timers run out sooner.</source>
+        <translation>Die Uhr von %1 geht zu schnell, also laufen seine Timer früher ab.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is full, so it can store no more entries.</source>
+        <translation>Die Platte von %1 ist voll, also kann er keine Einträge mehr speichern.</translation>
+    </message>
+    <message>
+        <source>%1 does not know that %2 is down.</source>
+        <translation>%1 weiß nicht, dass %2 ausgefallen ist.</translation>
+    </message>
+    <message>
+        <source>%1 does not know that the term of %2 is over.</source>
+        <translation>%1 weiß nicht, dass der Term von %2 vorbei ist.</translation>
+    </message>
+    <message>
+        <source>The majority needed the slow link to %1.</source>
+        <translation>Die Mehrheit brauchte die langsame Verbindung zu %1.</translation>
+    </message>
+    <message>
+        <source>The fast clock of %1 has shortened its timeout.</source>
+        <translation>Die schnelle Uhr von %1 hat seinen Timeout verkürzt.</translation>
+    </message>
+    <message>
+        <source>With its fast clock, %1 was the first to time out.</source>
+        <translation>Wegen seiner schnellen Uhr lief der Timer von %1 zuerst ab.</translation>
+    </message>
+    <message>
+        <source>%1 was a candidate, and its election ends with that.</source>
+        <translation>%1 war Kandidat, und damit endet seine Wahl.</translation>
+    </message>
+    <message>
+        <source>A candidate crashes during its election</source>
+        <translation>Ein Kandidat stürzt während seiner Wahl ab</translation>
+    </message>
+    <message>
+        <source>A server with a fast clock times out first</source>
+        <translation>Bei einer schnellen Uhr läuft der Timer zuerst ab</translation>
+    </message>
+    <message>
+        <source>Only the leader takes commands</source>
+        <translation>Nur der Leader nimmt Befehle an</translation>
+    </message>
+    <message>
+        <source>ask %1</source>
+        <extracomment>A server&apos;s answer to a client</extracomment>
+        <translation>frag %1</translation>
     </message>
 </context>
 </TS>

@@ -28884,14 +28884,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 的时钟跳变。</translation>
     </message>
     <message>
-        <source>The clock of %1 runs slow.</source>
-        <translation>%1 的时钟走得慢。</translation>
-    </message>
-    <message>
-        <source>The clock of %1 runs fast.</source>
-        <translation>%1 的时钟走得快。</translation>
-    </message>
-    <message>
         <source>The clock of %1 keeps time again.</source>
         <translation>%1 的时钟恢复正常。</translation>
     </message>
@@ -28902,10 +28894,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The disk of %1 becomes slow.</source>
         <translation>%1 的磁盘变慢。</translation>
-    </message>
-    <message>
-        <source>The disk of %1 is full.</source>
-        <translation>%1 的磁盘已满。</translation>
     </message>
     <message>
         <source>%1 loses all that was on its disk.</source>
@@ -30646,20 +30634,8 @@ Click to go to the event that wrote it.</source>
         <translation>答复：%1</translation>
     </message>
     <message>
-        <source>answer: no value</source>
-        <translation>答复：没有值</translation>
-    </message>
-    <message>
         <source>no answer</source>
         <translation>没有答复</translation>
-    </message>
-    <message>
-        <source>answer: refused</source>
-        <translation>答复：拒绝</translation>
-    </message>
-    <message>
-        <source>answer: ask %1</source>
-        <translation>答复：请找 %1</translation>
     </message>
     <message>
         <source>client: %1</source>
@@ -31412,6 +31388,63 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>follower with timer</source>
         <translation>跟随者及其计时器</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs slow, so its heartbeats come less often.</source>
+        <translation>%1 的时钟走得慢，所以它的心跳变得稀疏。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs slow, so its timers take longer.</source>
+        <translation>%1 的时钟走得慢，所以它的计时器用时更长。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs fast, so its timers run out sooner.</source>
+        <translation>%1 的时钟走得快，所以它的计时器更早到期。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is full, so it can store no more entries.</source>
+        <translation>%1 的磁盘已满，无法再存储条目。</translation>
+    </message>
+    <message>
+        <source>%1 does not know that %2 is down.</source>
+        <translation>%1 不知道 %2 已经停机。</translation>
+    </message>
+    <message>
+        <source>%1 does not know that the term of %2 is over.</source>
+        <translation>%1 不知道 %2 的任期已经结束。</translation>
+    </message>
+    <message>
+        <source>The majority needed the slow link to %1.</source>
+        <translation>多数派需要通往 %1 的慢链路。</translation>
+    </message>
+    <message>
+        <source>The fast clock of %1 has shortened its timeout.</source>
+        <translation>%1 的时钟走得快，缩短了它的超时。</translation>
+    </message>
+    <message>
+        <source>With its fast clock, %1 was the first to time out.</source>
+        <translation>由于时钟走得快，%1 最先超时。</translation>
+    </message>
+    <message>
+        <source>%1 was a candidate, and its election ends with that.</source>
+        <translation>%1 是候选人，它的选举就此结束。</translation>
+    </message>
+    <message>
+        <source>A candidate crashes during its election</source>
+        <translation>候选人在选举途中崩溃</translation>
+    </message>
+    <message>
+        <source>A server with a fast clock times out first</source>
+        <translation>时钟走得快的服务器最先超时</translation>
+    </message>
+    <message>
+        <source>Only the leader takes commands</source>
+        <translation>只有领导者接受命令</translation>
+    </message>
+    <message>
+        <source>ask %1</source>
+        <extracomment>A server&apos;s answer to a client</extracomment>
+        <translation>请找 %1</translation>
     </message>
 </context>
 </TS>

@@ -143,7 +143,7 @@ private:
             return mention({QT_TRANSLATE_NOOP("text", "%1 is asked for a snapshot."), {nameOf(snapshot->server)}},
                            {snapshot->server});
         if (action_.is<action::AlignTimers>())
-            return say(QT_TRANSLATE_NOOP("text", "The election timers are set to run out together."));
+            return say(kTimersAligned);
         return action_.is<action::SpreadTimers>() &&
                say(QT_TRANSLATE_NOOP("text", "The election timers are set far apart."));
     }
@@ -152,16 +152,24 @@ private:
         if (const auto* clock = action_.as<action::Clock>()) {
             if (!clock->speed)
                 return sayOf(clock->server, QT_TRANSLATE_NOOP("text", "The clock of %1 jumps."));
+            if (*clock->speed < kCertain && knownLeader(cluster_) == clock->server)
+                return sayOf(
+                    clock->server,
+                    QT_TRANSLATE_NOOP("text", "The clock of %1 runs slow, so its heartbeats come less often."));
             return sayOf(clock->server,
-                         *clock->speed < kCertain   ? QT_TRANSLATE_NOOP("text", "The clock of %1 runs slow.")
-                         : *clock->speed > kCertain ? QT_TRANSLATE_NOOP("text", "The clock of %1 runs fast.")
-                                                    : QT_TRANSLATE_NOOP("text", "The clock of %1 keeps time again."));
+                         *clock->speed < kCertain
+                             ? QT_TRANSLATE_NOOP("text", "The clock of %1 runs slow, so its timers take longer.")
+                         : *clock->speed > kCertain
+                             ? QT_TRANSLATE_NOOP("text", "The clock of %1 runs fast, so its timers run out sooner.")
+                             : QT_TRANSLATE_NOOP("text", "The clock of %1 keeps time again."));
         }
         if (const auto* disk = action_.as<action::Disk>())
-            return sayOf(disk->server, std::array{QT_TRANSLATE_NOOP("text", "The disk of %1 works normally again."),
-                                                  QT_TRANSLATE_NOOP("text", "The disk of %1 becomes slow."),
-                                                  QT_TRANSLATE_NOOP("text", "The disk of %1 is full."),
-                                                  kLosesDisk}[static_cast<std::size_t>(disk->state)]);
+            return sayOf(
+                disk->server,
+                std::array{QT_TRANSLATE_NOOP("text", "The disk of %1 works normally again."),
+                           QT_TRANSLATE_NOOP("text", "The disk of %1 becomes slow."),
+                           QT_TRANSLATE_NOOP("text", "The disk of %1 is full, so it can store no more entries."),
+                           kLosesDisk}[static_cast<std::size_t>(disk->state)]);
         const auto* priority = action_.as<action::SetPriority>();
         return priority && mention({QT_TRANSLATE_NOOP("text", "%1 gets the priority %2 in elections."),
                                     {nameOf(priority->server), number(priority->priority)}},

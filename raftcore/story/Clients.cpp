@@ -20,8 +20,14 @@ static Text refusalText(const Telling& telling, const Request& request) {
         return {QT_TRANSLATE_NOOP("text", "%1 refuses."), {telling.name()}};
     if (request.hint == 0 || request.hint == telling.host->id())
         return {QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses."), {telling.name()}};
-    return {QT_TRANSLATE_NOOP("text", "%1 does not lead, and sends the client to %2."),
-            {telling.name(), telling.cluster.nameOf(request.hint)}};
+    const std::vector<std::string> names{telling.name(), telling.cluster.nameOf(request.hint)};
+    Text text(kRedirects, names);
+    const Host* named = telling.cluster.findHost(request.hint);
+    if (named && named->stopped)
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 does not know that %2 is down."), names});
+    else if (named && !named->isGuest() && knownLeader(telling.cluster) != request.hint)
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 does not know that the term of %2 is over."), names});
+    return text;
 }
 
 void Clients::observe(const Telling& telling) {
@@ -148,9 +154,7 @@ void Clients::tellRoutine(const Telling& telling) {
             QT_TRANSLATE_NOOP("text", "%1 lets the read wait until an entry of its own term is committed."));
     if (!telling.event.action && !leads(*telling.host) && telling.state().leader != 0 &&
         isFirst(Reason::commandRefused, telling))
-        telling.tellOfHost(StoryKind::command,
-                           QT_TRANSLATE_NOOP("text", "%1 does not lead, and sends the client to %2."),
-                           {telling.cluster.nameOf(telling.state().leader)});
+        telling.tellOfHost(StoryKind::command, kRedirects, {telling.cluster.nameOf(telling.state().leader)});
 }
 
 } // namespace raft::story

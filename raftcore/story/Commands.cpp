@@ -9,6 +9,7 @@
 namespace raft::story {
 
 static constexpr std::size_t kMostDoomed = 64;
+static constexpr const char* kWithoutWaiting = QT_TRANSLATE_NOOP("text", "A majority held it without waiting for %1.");
 static constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
 
 /// Opening a session is no command of a user.
@@ -420,8 +421,34 @@ static Text roleOfSlowDisks(const Telling& telling, const IndexedEntry& command)
         return {QT_TRANSLATE_NOOP("text", "The majority needed the slow disk of %1."), {telling.cluster.nameOf(last)}};
     if (slow.empty() || isNeeded)
         return {};
-    return {QT_TRANSLATE_NOOP("text", "A majority held it without waiting for %1."),
-            {serverNames(slow, telling.cluster)}};
+    return {kWithoutWaiting, {serverNames(slow, telling.cluster)}};
+}
+
+/// The same for a slow link of the leader.
+static Text roleOfSlowLinks(const Telling& telling) {
+    const Cluster& cluster = telling.cluster;
+    if (!telling.host || telling.sender() == 0)
+        return {};
+    const auto isSlow = [&cluster](ServerId from, ServerId to) {
+        const LinkTiming* own = cluster.network().ownTiming(from, to);
+        return own && own->latency.low > cluster.timing().link.latency.high;
+    };
+    ServerSet slow;
+    for (const Host& host : cluster.hosts()) {
+        if (host.isActive() && (isSlow(telling.host->id(), host.id()) || isSlow(host.id(), telling.host->id())))
+            slow.insert(host.id());
+    }
+    if (slow.empty())
+        return {};
+    if (slow.contains(telling.sender()))
+        return {QT_TRANSLATE_NOOP("text", "The majority needed the slow link to %1."),
+                {telling.cluster.nameOf(telling.sender())}};
+    for (const ServerId id : slow) {
+        if (const Progress* peer = telling.state().progressOf(id);
+            peer && peer->matchIndex >= telling.state().commitIndex)
+            return {};
+    }
+    return {kWithoutWaiting, {serverNames(slow, telling.cluster)}};
 }
 
 void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> commands, bool hasOldEntries,
@@ -443,7 +470,8 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
     } else if (constexpr Time kMillisecond = 1'000; isTimed_ && since != kNever && commands.size() == 1) {
         addSentences(text, {QT_TRANSLATE_NOOP("text", "That took %1 ms."),
                             {number((telling.event.record.time - since + kMillisecond / 2) / kMillisecond)}});
-        addSentences(text, roleOfSlowDisks(telling, commands.front()));
+        const Text ofDisks = roleOfSlowDisks(telling, commands.front());
+        addSentences(text, ofDisks.empty() ? roleOfSlowLinks(telling) : ofDisks);
     }
     if (telling.isSound) {
         if (isCommitForgotten_)

@@ -61,6 +61,9 @@ void Elections::observe(const Telling& telling) {
         const Seen before = std::exchange(now, {role, state.persistent.currentTerm});
         if (before.role == Role::leader && role != Role::leader && !telling.host->stopped)
             tellStepDown(telling, before.term);
+        if (StoryStep* crash = telling.actionStep(); crash && before.role == Role::candidate && telling.host->stopped &&
+                                                     !hopeless_.contains(state.id) && before.term > won_)
+            crash->text.next.insert(crash->text.next.begin(), {kWasCandidate, {telling.name()}});
         if (role == Role::leader)
             win(telling, before);
         else if (role != Role::follower)
@@ -155,6 +158,8 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
         else if (isByHand || !ignored_.contains(id))
             telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id});
         ++attempts_;
+        first_ = id;
+        isByHand_ = isByHand || telling.reason(Reason::electionTransferred);
         termBefore_ = std::exchange(term_, term);
         candidates_ = {};
         candidates_.insert(id);
@@ -305,6 +310,11 @@ void Elections::win(const Telling& telling, const Seen& before) {
     if (telling.host->isGuest())
         voters = {};
     Text text = victoryText(telling.cluster, state.id, voters);
+    if (telling.host->clock.speed() > kTrueSpeed && !isByHand_)
+        addSentences(text, {attempts_ == 1 && first_ == state.id
+                                ? kFirstByClock
+                                : QT_TRANSLATE_NOOP("text", "The fast clock of %1 has shortened its timeout."),
+                            {telling.name()}});
     for (const Host& other : telling.cluster.hosts()) {
         // A log can lack the line in which the old leader steps down.
         const bool isKnown = !other.isGuest() || telling.cluster.isLive();

@@ -46,6 +46,9 @@ private:
     /// The latest term that was won. A server that has lost its disk can campaign for an earlier one.
     Term won_ = 0;
     ServerSet candidates_;
+    /// The first of them, and whether anything but its own timer has made it begin.
+    ServerId first_ = 0;
+    bool isByHand_ = false;
     std::size_t attempts_ = 0;
     /// False while it has not seen the first of these attempts.
     bool knowsAttempts_;

@@ -40,7 +40,8 @@ static bool hasTimeoutByHand(StepRun steps) {
     std::size_t first = steps.size();
     while (first > 0 && (steps[first - 1].kind == StoryKind::election || steps[first - 1].kind == StoryKind::detail))
         --first;
-    return first > 0 && first < steps.size() && steps[first - 1].text.source == kTimerRunsOut;
+    return first > 0 && first < steps.size() &&
+           (steps[first - 1].text.source == kTimerRunsOut || steps[first - 1].text.source == kTimersAligned);
 }
 
 Steps withoutAttempts(const Steps& steps) {

@@ -469,18 +469,22 @@ static bool isConclusion(const StoryStep& step) {
            (step.kind == Kind::stuck && step.text.source == kSent);
 }
 
-/// What the faults of a story have not done is often its point, and no step can tell that.
-static Text whatHasLasted(const Steps& steps, const Cluster& end) {
+Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     const auto isOf = [](Kind kind) { return [kind](const StoryStep& each) { return each.kind == kind; }; };
-    const auto isFault = [](const StoryStep& each) { return each.kind == Kind::action && !each.servers.empty(); };
-    const auto fault = std::find_if(std::find_if(steps.begin(), steps.end(), isOf(Kind::leader)), steps.end(), isFault);
-    if (fault == steps.end() || knownLeader(end) == 0 || !isPredictable(end))
+    if (knownLeader(end) == 0 || !isPredictable(end) || std::any_of(steps.begin(), steps.end(), isOf(Kind::violation)))
         return {};
-    if (std::none_of(fault, steps.end(), isOf(Kind::leader)))
-        return QT_TRANSLATE_NOOP("text", "No new leader was needed.");
     const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
     if (std::any_of(commit, steps.end(), isOf(Kind::leader)))
         return QT_TRANSLATE_NOOP("text", "Nothing that was committed is lost.");
+    const auto fault =
+        std::find_if(steps.begin(), steps.end(), [](const StoryStep& each) { return says(each.text, kKeepsMajority); });
+    // A leader that cannot commit would need a successor, or soon gets one.
+    const auto endsRule = [](const StoryStep& each) {
+        return each.kind == Kind::leader || says(each.text, kCannotCommit) || says(each.text, kNoLongerHears);
+    };
+    if (fault != steps.end() && std::none_of(fault, steps.end(), endsRule) && isSettled(end) &&
+        prospectOf(end) == Prospect::leaderHasMajority)
+        return QT_TRANSLATE_NOOP("text", "No new leader was needed.");
     return {};
 }
 
@@ -505,7 +509,6 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
     if (standing.next.empty() && end.hosts().size() > 1 && end.committed().lastIndex() > 0 &&
         std::all_of(end.hosts().begin(), end.hosts().end(), hasAllCommitted)) {
         addSentences(standing, QT_TRANSLATE_NOOP("text", "All servers have the same log."));
-        addSentences(standing, whatHasLasted(steps, end));
     } else if (!steps.empty() && isConclusion(steps.back())) {
         return;
     } else if (const auto behind = std::find_if(end.hosts().begin(), end.hosts().end(), isBehind);

@@ -19,4 +19,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end);
 /// Adds how things stand at the end, unless the last step has said all that matters.
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end);
 
+/// What the faults of a folded story have not done. That is often its point, and no step can tell it. May be empty.
+Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end);
+
 } // namespace raft

@@ -54,6 +54,13 @@ inline constexpr const char* kKeepsChanging =
 inline constexpr const char* kCatchesUp = QT_TRANSLATE_NOOP("text", "%1 catches up: it gets %2.");
 inline constexpr const char* kNoLongerHears =
     QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader, but reaches enough others for an election.");
+inline constexpr const char* kRedirects = QT_TRANSLATE_NOOP("text", "%1 does not lead, and sends the client to %2.");
+inline constexpr const char* kFirstByClock =
+    QT_TRANSLATE_NOOP("text", "With its fast clock, %1 was the first to time out.");
+inline constexpr const char* kTimersAligned =
+    QT_TRANSLATE_NOOP("text", "The election timers are set to run out together.");
+inline constexpr const char* kWasCandidate =
+    QT_TRANSLATE_NOOP("text", "%1 was a candidate, and its election ends with that.");
 inline constexpr const char* kHeldByFew = QT_TRANSLATE_NOOP("text", "%1 hold %2, but they are no majority.");
 inline constexpr const char* kWinsWithVote = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.");
 inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3.");

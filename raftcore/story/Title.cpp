@@ -176,8 +176,20 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "A vote survives a crash");
     if (run.says(story::kTransfers))
         return QT_TRANSLATE_NOOP("text", "A leader hands over to another server");
+    const auto count = [&run](const char* sentence) {
+        return std::count_if(run.steps.begin(), run.steps.end(),
+                             [sentence](const StoryStep& each) { return story::says(each.text, sentence); });
+    };
+    if (count(story::kWasCandidate) > 0 && !run.has(StoryKind::noMajority) && !run.has(StoryKind::lost))
+        return QT_TRANSLATE_NOOP("text", "A candidate crashes during its election");
+    if (count(story::kFirstByClock) > 0)
+        return QT_TRANSLATE_NOOP("text", "A server with a fast clock times out first");
     if (Text title = titleOfActions(actions); !title.empty())
         return title;
+    // Among faults, a single refusal is only a sign of who leads.
+    if (count(story::kRedirects) > (std::any_of(actions.begin(), actions.end(), disturbs) ? 1 : 0) &&
+        !run.has(StoryKind::read))
+        return QT_TRANSLATE_NOOP("text", "Only the leader takes commands");
     if (run.has(StoryKind::snapshot))
         return run.follows(run.first(StoryKind::snapshot), StoryKind::caughtUp)
                    ? QT_TRANSLATE_NOOP("text", "Catching up after a snapshot")
@@ -211,7 +223,9 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
     const auto leading = std::min(run.first(StoryKind::leader), run.first(StoryKind::start));
     const auto fault = std::find_if(leading, steps.end(), isFault);
     // An election can fail by chance in any run. That is the subject only if somebody began it, or did nothing else.
-    const auto isByHand = [](const StoryStep& each) { return each.text.source == story::kTimerRunsOut; };
+    const auto isByHand = [](const StoryStep& each) {
+        return each.text.source == story::kTimerRunsOut || each.text.source == story::kTimersAligned;
+    };
     // A single timeout at the start only chooses the first leader.
     const bool isAboutVotes = fault == steps.end() || std::any_of(leading, steps.end(), isByHand) ||
                               std::count_if(steps.begin(), leading, isByHand) > 1;

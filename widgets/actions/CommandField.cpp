@@ -58,6 +58,7 @@ CommandField::CommandField(Session& session, const ViewState& view, QWidget* par
     connect(&session, &Session::momentChanged, this, &CommandField::lookForAnswer);
     connect(&session, &Session::runReplaced, this, [this] {
         request_ = 0;
+        target_ = 0;
         setPlaceholderText(QStringLiteral("set x 1"));
     });
     // The destination changes with the leader.

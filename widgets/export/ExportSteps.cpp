@@ -200,6 +200,17 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     std::ranges::stable_sort(steps, {}, [](const ExportedStep& each) { return each.moment.events; });
 }
 
+/// Adds a sentence to the last step, unless that has an author's words.
+void conclude(ExportedSteps& steps, const std::string& sentence) {
+    const auto last = std::find_if(steps.rbegin(), steps.rend(), std::mem_fn(&ExportedStep::isProposed));
+    if (sentence.empty() || last == steps.rend() || last->isCaption)
+        return;
+    for (std::string* text : {&last->text, &last->parts.brief}) {
+        if (!text->empty())
+            *text = raft::sideBySide(*text, sentence);
+    }
+}
+
 } // namespace
 
 double sizeOfScene(ExportSource& source, raft::BranchId branch) {
@@ -233,7 +244,9 @@ raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProg
         if (!progress(0))
             return cancelled();
         raft::endOnStanding(story, end);
+        const raft::Text lasted = raft::whatHasLasted(story, end);
         addStory(source, branch.id, std::move(story), use, steps);
+        conclude(steps, pictureWords().say(lasted));
         if (steps.empty() && branch.id == shown)
             steps.push_back({source.moment(to), source.title()});
         all.insert(all.end(), steps.begin(), steps.end());

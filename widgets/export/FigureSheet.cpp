@@ -8,6 +8,7 @@
 #include "widgets/scene/panels/Legend.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/sheet/Figure.h"
+#include "widgets/scene/stage/RequestBox.h"
 #include "widgets/text/Catalogue.h"
 
 #include <span>
@@ -166,13 +167,15 @@ static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& clu
     }
 }
 
-/// Whether an entry has no room for its command, or for the name of its configuration.
-static bool cutsEntries(ExportSource& source, const ExportedStep& step, const scene::SheetLook& look) {
+/// Whether there is no room for an entry's command, the name of its configuration, or the box of a client.
+static bool isTooNarrow(ExportSource& source, const ExportedStep& step, const scene::SheetLook& look) {
     const scene::Sheet panel = source.picture(step.moment, look, true);
     const raft::Cluster& cluster = source.timeline().present();
     std::map<scene::Id, std::set<std::string>> texts;
     for (const auto& [id, text] : textsOn(panel))
         texts[id].insert(text);
+    if (scene::requestToShow(source.maker().frame()) && !texts.contains(scene::RequestBox::kId))
+        return true;
     return std::ranges::any_of(texts, [&cluster](const auto& each) {
         const auto& [id, shown] = each;
         const raft::Host* host = id.subject == scene::Subject::entry ? cluster.findHost(id.server) : nullptr;
@@ -185,7 +188,7 @@ static bool cutsEntries(ExportSource& source, const ExportedStep& step, const sc
     });
 }
 
-/// The same as `arrangePanels`, with the shape that gives the lowest figure and cuts no entry.
+/// The same as `arrangePanels`, with the shape that gives the lowest figure and is not too narrow.
 static std::size_t arrangeLowest(scene::SheetLook& look, ExportSource& source, const ExportSettings& settings,
                                  const ExportedSteps& steps) {
     const scene::SheetLook whole = look;
@@ -197,7 +200,7 @@ static std::size_t arrangeLowest(scene::SheetLook& look, ExportSource& source, c
         const std::size_t lines = (steps.size() + count - 1) / count;
         const double height = static_cast<double>(lines) * panel.size.height;
         if ((!lowest || height < *lowest) &&
-            std::ranges::none_of(steps, [&](const ExportedStep& each) { return cutsEntries(source, each, panel); }))
+            std::ranges::none_of(steps, [&](const ExportedStep& each) { return isTooNarrow(source, each, panel); }))
             std::tie(look, columns, lowest) = std::tuple(panel, count, height);
     }
     return columns;

@@ -85,7 +85,7 @@ TEST_F(Story, APartitionFoldsIntoItsActionsAndOutcomes) {
                      "its place.\n"
                      "The network heals.\n"
                      "S2 hears of term 4, and steps down. S2 and S3 have caught up. They gave up x=2.\n"
-                     "S1 leads term 4, and x is 3. All servers have the same log. Nothing that was committed is lost.");
+                     "S1 leads term 4, and x is 3. All servers have the same log.");
 }
 
 TEST_F(Story, ShorteningKeepsTheCausesOfALoss) {

@@ -131,7 +131,7 @@ TEST_F(ActedScenes, MessagesDoNotPileUpAtAPausedServer) {
 
 TEST_F(ActedScenes, AVideoThatEndsOnACommitLetsTheFollowersHearOfIt) {
     act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(400, "x=1"), 70);
-    ASSERT_TRUE(textsOfGif().back().ends_with("x=1 is committed. S2 and S3 are a majority."));
+    ASSERT_TRUE(has({textsOfGif().back()}, "x=1 is committed. S2 and S3 are a majority."));
     EXPECT_EQ(history().stateAfter(gif().frames.back().events).server(2).commitIndex, 1U);
 }
 
@@ -371,6 +371,42 @@ TEST_F(ActedScenes, EntriesAreNotSeenToGoToAStoppedServerAgainAndAgain) {
         if (video.frames[frame].events >= crash)
             EXPECT_EQ(std::ranges::count(factsOf(video, frame).messages, 4U, &scene::MessageFact::to), 0) << frame;
     }
+}
+
+TEST_F(ActedScenes, ARefusedCommandIsDrawnInRowsAndIsTheSubject) {
+    const auto toFollower = [](int time) {
+        return R"({"do": "submit", "server": 1, "command": "seat=12", "at": )" + std::to_string(time) + "}";
+    };
+    act(toFollower(300) + ", " + write(320, "seat=12") + R"(, {"at": 500, "do": "stop", "server": 3}, )" +
+            toFollower(510),
+        80);
+    EXPECT_EQ(source_->title(), "Only the leader takes commands");
+    EXPECT_TRUE(has(texts(), "It does not know that S3 is down.")) << raft::listOf(texts(), "\n");
+    const Texts written = wordsOfFigure();
+    EXPECT_EQ(std::ranges::count_if(written, [](const std::string& each) { return each.ends_with(" ask S3"); }), 2);
+}
+
+TEST_F(ActedScenes, AFastClockIsNamedAsTheReasonOfAVictory) {
+    act(R"({"at": 300, "do": "clock", "server": 1, "speed": 2}, {"at": 400, "do": "stop", "server": 3})", 70, 4);
+    EXPECT_TRUE(has(texts(), "With its fast clock, S1 was the first to time out.")) << raft::listOf(texts(), "\n");
+    act(R"({"at": 300, "do": "clock", "server": 1, "speed": 2}, {"at": 400, "do": "timeout", "server": 1})", 70, 4);
+    EXPECT_TRUE(has(texts(), "wins term 2") && !has(texts(), "fast clock")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ActedScenes, ACommitSaysWhetherItHasWaitedForASlowLink) {
+    act(R"({"at": 300, "do": "setTiming", "from": 3, "to": 1, "latency": [80, 90]}, )" + write(400, "x=1") +
+            R"(, {"at": 600, "do": "stop", "server": 2}, )" + write(700, "x=2"),
+        90);
+    EXPECT_TRUE(has({stepWith("x=1 is committed").text}, "without waiting for S1."));
+    EXPECT_TRUE(has({stepWith("x=2 is committed").text}, "needed the slow link to S1."));
+    EXPECT_TRUE(texts().back().ends_with("No new leader was needed.")) << texts().back();
+}
+
+TEST_F(ActedScenes, TheCrashOfACandidateSaysWhatItEnds) {
+    act(R"({"at": 300, "do": "stop", "server": 3}, {"at": 310, "do": "timeout", "server": 1},
+           {"at": 313, "do": "stop", "server": 1})",
+        80, 5);
+    EXPECT_TRUE(has(texts(), "S1 crashes. It was a candidate")) << raft::listOf(texts(), "\n");
 }
 
 TEST(CaptionDetails, VotersAreNotVotes) {

@@ -365,7 +365,7 @@ const std::vector<FigureItem> kFigureSamples{
     {&Samples::learner, QT_TRANSLATE_NOOP("text", "learner: no vote, and no timer")},
     {&Samples::removed, QT_TRANSLATE_NOOP("text", "not a member"), 24},
     {&Samples::witness, QT_TRANSLATE_NOOP("text", "involved in the broken property"), 24},
-    {Badge{BadgeKind::clock, "½"}, QT_TRANSLATE_NOOP("text", "speed of the clock"), 44},
+    {Badge{BadgeKind::clock, {}}, QT_TRANSLATE_NOOP("text", "speed of the clock")},
     {Badge{BadgeKind::slowDisk, {}}, QT_TRANSLATE_NOOP("text", "slow disk")},
     {Badge{BadgeKind::fullDisk, {}}, QT_TRANSLATE_NOOP("text", "full disk")},
     {Badge{BadgeKind::blocked, {}}, QT_TRANSLATE_NOOP("text", "blocked messages")},

@@ -11,8 +11,10 @@
 #include "widgets/scene/stage/Badges.h"
 #include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/Division.h"
+#include "widgets/scene/stage/LinkGlyph.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageKey.h"
+#include "widgets/scene/stage/RequestBox.h"
 #include "widgets/scene/stage/StageWords.h"
 
 #include <span>
@@ -57,6 +59,8 @@ public:
             else if (rows_.notes.width > 0)
                 drawAnswer(fact.id, y);
         }
+        if (const raft::Request* request = requestToShow(frame_))
+            drawRequest(*request);
         if (const auto open = openMessage(frame_))
             drawOpen(*open);
         if (!logs_.isBoard() && !rows_.foot.empty())
@@ -337,6 +341,28 @@ private:
         top_.centeredText(place.center(), number, font, theme_.term(fact.term).ink);
     }
 
+    [[nodiscard]] double endOfLogs() const { return geometry_.indexToX(geometry_.columns + 1); }
+
+    /// Where no message needs the lanes, the client stands in their place. Otherwise it stands behind the logs.
+    void drawRequest(const raft::Request& request) {
+        const Point disc = layout_.find(request.server)->center;
+        const double gap = plain_.size;
+        const double edge = disc.x - layout_.sizes.edge;
+        const bool hasNotes = !badgesOf(*facts_.find(request.server), canvas_.words).empty();
+        const double behind =
+            hasNotes ? rows_.notes.right() : std::max(endOfLogs(), rows_.indexes.width > 0 ? rows_.indexes.right() : 0);
+        for (const RequestBox::Form form : {RequestBox::Form::labelled, RequestBox::Form::bare}) {
+            const RequestBox box(request, frame_.cluster, plain_.size, form, canvas_);
+            const Size size = box.size();
+            Rect place{edge - gap / 2 - size.width, disc.y - size.height / 2, size.width, size.height};
+            if (place.x >= 0 && facts_.hasArrows && busyLinks(facts_).empty())
+                return box.draw(top_, place, {edge, disc.y});
+            place.x = behind + gap / 2;
+            if (place.right() <= canvas_.size.width)
+                return box.draw(top_, place, {behind, disc.y});
+        }
+    }
+
     void drawConditions(const ServerFact& fact, double y) {
         std::vector<Badge> badges = badgesOf(fact, canvas_.words);
         const double reach = 0.7 * plain_.size;
@@ -347,7 +373,10 @@ private:
             const Size size = badgesSize(badges, reach, text, canvas_.measure);
             if (badges.empty() || size.width > rows_.notes.width + 0.5)
                 continue;
-            const Rect place{rows_.notes.x, y + (geometry_.cell.height - size.height) / 2, size.width, size.height};
+            // In a figure, the edge of a panel is nearer to the next one's server.
+            const bool isAtLog = facts_.hasArrows && !frame_.options.presentation && rows_.indexes.width <= 0;
+            const double left = isAtLog ? std::min(rows_.notes.x, endOfLogs() + reach) : rows_.notes.x;
+            const Rect place{left, y + (geometry_.cell.height - size.height) / 2, size.width, size.height};
             const Id id{Subject::condition, fact.id, 0, 0};
             words_.show(id);
             drawBadges(words_, badges, place, reach, text);

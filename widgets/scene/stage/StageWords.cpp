@@ -11,6 +11,7 @@
 #include "widgets/scene/stage/MessageArrows.h"
 #include "widgets/scene/stage/MessageCard.h"
 #include "widgets/scene/stage/MessageKey.h"
+#include "widgets/scene/stage/RequestBox.h"
 #include "widgets/scene/stage/ServerGlyph.h"
 
 #include <algorithm>
@@ -85,7 +86,7 @@ public:
         if (const double height = frame_.options.committedRow && !isAmbiguous ? drawCommitted() : 0; height > 0)
             y = kept + kCorner + height + 7;
         drawHint(drawDefects(y));
-        if (const raft::Request* request = requestToShow())
+        if (const raft::Request* request = requestToShow(frame_))
             drawRequest(*request);
         if (frame_.partingLine.size() > 1) {
             drawPreview();
@@ -389,60 +390,17 @@ private:
         drawLines(hint, font, line, canvas_.theme.ink);
     }
 
-    /// A read and a refused command leave no trace in a log, so a recording shows them at their server.
-    const raft::Request* requestToShow() const {
-        constexpr std::size_t kLatest = 20;
-        const auto& all = frame_.cluster.requests();
-        if (!(frame_.options.isRecording || facts_.hasArrows) || !layout_.clients.empty())
-            return nullptr;
-        for (std::size_t back = 1; back <= std::min(all.size(), kLatest); ++back) {
-            const raft::Request& each = all[all.size() - back];
-            const raft::EventIndex last = frame_.cluster.eventCount() - 1;
-            const bool isRead = each.command->kind == raft::CommandKind::get;
-            if ((each.endedIn == last || each.event == last) && layout_.find(each.server) &&
-                (isRead || each.status == raft::RequestStatus::refused))
-                return &each;
-        }
-        return nullptr;
-    }
-
-    raft::Text answerTo(const raft::Request& request) const {
-        if (request.status == raft::RequestStatus::answered && request.result.kind == raft::ResultKind::value)
-            return {QT_TRANSLATE_NOOP("text", "answer: %1"), {raft::printable(request.result.value.text())}};
-        if (request.status == raft::RequestStatus::answered)
-            return QT_TRANSLATE_NOOP("text", "answer: no value");
-        if (request.status != raft::RequestStatus::refused)
-            return QT_TRANSLATE_NOOP("text", "no answer");
-        if (request.hint == 0 || request.hint == request.server)
-            return QT_TRANSLATE_NOOP("text", "answer: refused");
-        return {QT_TRANSLATE_NOOP("text", "answer: ask %1"), {frame_.cluster.nameOf(request.hint)}};
-    }
-
     void drawRequest(const raft::Request& request) {
-        const Font font{layout_.sizes.texts.least, Weight::semiBold};
-        const std::array texts{
-            raft::Text(QT_TRANSLATE_NOOP("text", "client: %1"), {raft::printable(request.command->text())}),
-            answerTo(request)};
-        std::vector<std::string> lines;
-        Size size{0, 3.2 * font.size};
-        for (const raft::Text& text : texts) {
-            lines.push_back(elided(canvas_.measure, canvas_.words.say(text), font, 12 * font.size));
-            size.width = std::max(size.width, canvas_.measure.width(lines.back(), font) + font.size);
-        }
+        const RequestBox box(request, frame_.cluster, layout_.sizes.texts.least, RequestBox::Form::labelled, canvas_);
         const Seat& seat = *layout_.find(request.server);
         const auto isAtServer = [&](const Rect& each) {
             return &nearestSeat(each.center()) == &seat && !isOnWay(each);
         };
-        const auto place = nearestClear(size, seat.center, isAtServer);
+        const auto place = nearestClear(box.size(), seat.center, isAtServer);
         if (!place)
             return;
-        const Stroke stroke{canvas_.theme.ink, 2, {}};
         const Point from = place->nearest(seat.center);
-        sketch_.show({Subject::hint, 0, 0, 1});
-        sketch_.line(from, between(seat.center, from, layout_.sizes.edge / distance(seat.center, from)), stroke);
-        sketch_.box(place->grown(-1), 0.4 * font.size, canvas_.theme.stage, stroke);
-        sketch_.centeredText(place->center() - Point{0, 0.65 * font.size}, lines[0], font, canvas_.theme.soft);
-        sketch_.centeredText(place->center() + Point{0, 0.65 * font.size}, lines[1], font, canvas_.theme.ink);
+        box.draw(sketch_, *place, between(seat.center, from, layout_.sizes.edge / distance(seat.center, from)));
         taken_.push_back(*place);
     }
 
