@@ -28984,10 +28984,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 von %2 an %3 wird verworfen.</translation>
     </message>
     <message>
-        <source>%1 from %2 to %3 is delayed.</source>
-        <translation>%1 von %2 an %3 wird verzögert.</translation>
-    </message>
-    <message>
         <source>%1 from %2 to %3 is duplicated.</source>
         <translation>%1 von %2 an %3 wird verdoppelt.</translation>
     </message>
@@ -30970,10 +30966,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>in dieser Richtung getrennt</translation>
     </message>
     <message>
-        <source>Both copies have reached %1. It has stored the first, so the second changes nothing.</source>
-        <translation>Beide Kopien haben %1 erreicht. Er hat die erste gespeichert, deshalb ändert die zweite nichts.</translation>
-    </message>
-    <message>
         <source>%1 has no answer from %2, and sends %3 again.</source>
         <translation>%1 hat keine Antwort von %2 und sendet %3 noch einmal.</translation>
     </message>
@@ -31398,10 +31390,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hört seinen Leader nicht mehr, erreicht aber genug andere für eine Wahl.</translation>
     </message>
     <message>
-        <source>%1 hold %2, but they are no majority.</source>
-        <translation>%1 haben %2, sind aber keine Mehrheit.</translation>
-    </message>
-    <message>
         <source>%1 has applied %2 where %3 has applied %4.</source>
         <translation>%1 hat %2 angewendet, wo %3 %4 angewendet hat.</translation>
     </message>
@@ -31477,6 +31465,34 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>ask %1</source>
         <extracomment>A server&apos;s answer to a client</extracomment>
         <translation>frag %1</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is delayed by %4 ms.</source>
+        <translation>%1 von %2 an %3 wird um %4 ms verzögert.</translation>
+    </message>
+    <message>
+        <source>One of the two copies is delayed by %1 ms.</source>
+        <translation>Eine der beiden Kopien wird um %1 ms verzögert.</translation>
+    </message>
+    <message>
+        <source>The second copy of %2 reaches %1. %1 has stored the first, so this one changes nothing.</source>
+        <translation>Die zweite Kopie von %2 erreicht %1. %1 hat die erste gespeichert, deshalb ändert diese nichts.</translation>
+    </message>
+    <message>
+        <source>The newer %1 stays in the log.</source>
+        <translation>Das neuere %1 bleibt im Log.</translation>
+    </message>
+    <message>
+        <source>%1 hears from %2 how much is committed, and applies %3 again.</source>
+        <translation>%1 erfährt von %2, wie viel committet ist, und wendet %3 erneut an.</translation>
+    </message>
+    <message>
+        <source>%1 hold %2, which is too few for a commit.</source>
+        <translation>%1 haben %2, das sind zu wenige für einen Commit.</translation>
+    </message>
+    <message>
+        <source>A restarted server must learn again what is committed</source>
+        <translation>Nach einem Neustart muss ein Server wieder erfahren, was committet ist</translation>
     </message>
 </context>
 </TS>

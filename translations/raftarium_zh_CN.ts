@@ -28952,10 +28952,6 @@ Click to go to the event that wrote it.</source>
         <translation>从 %2 到 %3 的%1被丢弃。</translation>
     </message>
     <message>
-        <source>%1 from %2 to %3 is delayed.</source>
-        <translation>从 %2 到 %3 的%1被延迟。</translation>
-    </message>
-    <message>
         <source>%1 from %2 to %3 is duplicated.</source>
         <translation>从 %2 到 %3 的%1被复制。</translation>
     </message>
@@ -30938,10 +30934,6 @@ Click to go to the event that wrote it.</source>
         <translation>此方向已切断</translation>
     </message>
     <message>
-        <source>Both copies have reached %1. It has stored the first, so the second changes nothing.</source>
-        <translation>两份副本都已到达 %1。它已存储第一份，所以第二份不改变任何东西。</translation>
-    </message>
-    <message>
         <source>%1 has no answer from %2, and sends %3 again.</source>
         <translation>%1 没有收到 %2 的回复，于是重新发送 %3。</translation>
     </message>
@@ -31366,10 +31358,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 收不到领导者的消息，但能联系到足够多的服务器来进行选举。</translation>
     </message>
     <message>
-        <source>%1 hold %2, but they are no majority.</source>
-        <translation>%1 持有 %2，但它们不是多数派。</translation>
-    </message>
-    <message>
         <source>%1 has applied %2 where %3 has applied %4.</source>
         <translation>在同一位置，%1 应用了 %2，而 %3 应用了 %4。</translation>
     </message>
@@ -31445,6 +31433,34 @@ Click to go to the event that wrote it.</source>
         <source>ask %1</source>
         <extracomment>A server&apos;s answer to a client</extracomment>
         <translation>请找 %1</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is delayed by %4 ms.</source>
+        <translation>从 %2 到 %3 的%1被延迟 %4 ms。</translation>
+    </message>
+    <message>
+        <source>One of the two copies is delayed by %1 ms.</source>
+        <translation>两份副本中的一份被延迟 %1 ms。</translation>
+    </message>
+    <message>
+        <source>The second copy of %2 reaches %1. %1 has stored the first, so this one changes nothing.</source>
+        <translation>%2 的第二份副本到达 %1。%1 已存储第一份，所以这一份不改变任何东西。</translation>
+    </message>
+    <message>
+        <source>The newer %1 stays in the log.</source>
+        <translation>较新的 %1 仍留在日志中。</translation>
+    </message>
+    <message>
+        <source>%1 hears from %2 how much is committed, and applies %3 again.</source>
+        <translation>%1 从 %2 得知提交到了哪里，并重新应用 %3。</translation>
+    </message>
+    <message>
+        <source>%1 hold %2, which is too few for a commit.</source>
+        <translation>%1 持有 %2，数量不足以提交。</translation>
+    </message>
+    <message>
+        <source>A restarted server must learn again what is committed</source>
+        <translation>重启的服务器必须重新得知哪些已提交</translation>
     </message>
 </context>
 </TS>

@@ -240,13 +240,21 @@ private:
         const char* sentence =
             send                              ? QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is made up.")
             : action_.is<action::Drop>()      ? kIsDropped
-            : action_.is<action::Delay>()     ? QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is delayed.")
+            : action_.is<action::Delay>()     ? QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is delayed by %4 ms.")
             : action_.is<action::Duplicate>() ? QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is duplicated.")
             : action_.is<action::Deliver>()   ? QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is delivered now.")
                                               : nullptr;
         if (!sentence || !message)
             return false;
-        say({sentence, {messageWords(*message), nameOf(message->from), nameOf(message->to)}},
+        const auto* delay = action_.as<action::Delay>();
+        const auto isCopy = [message](const InFlight& each) { return *each.message == *message; };
+        const bool hasCopy =
+            delay && std::count_if(cluster_.inFlight().begin(), cluster_.inFlight().end(), isCopy) == 2;
+        const std::string by = delay ? asFigure(milliseconds(delay->by)) : "";
+        if (hasCopy)
+            return say({QT_TRANSLATE_NOOP("text", "One of the two copies is delayed by %1 ms."), {by}},
+                       {message->from, message->to});
+        say({sentence, {messageWords(*message), nameOf(message->from), nameOf(message->to), by}},
             {message->from, message->to});
         StoryStep& step = telling_.steps.back();
         // A storm does this many times a second.

@@ -185,8 +185,16 @@ bool Details::tellSecondCopy(const Telling& telling) {
     duplicated_.reset();
     awaited_.erase(telling.event.message->id);
     isRepeatedByHand_ = false;
-    telling.tellOfHost(StoryKind::detail, QT_TRANSLATE_NOOP("text", "Both copies have reached %1. It has stored the "
-                                                                    "first, so the second changes nothing."));
+    const std::vector<IndexedEntry> carried = commandsIn(*telling.event.message->message);
+    StoryStep& step = telling.tellOfHost(
+        StoryKind::detail,
+        QT_TRANSLATE_NOOP("text",
+                          "The second copy of %2 reaches %1. %1 has stored the first, so this one changes nothing."),
+        {commandNames(carried)});
+    const Log& log = telling.state().persistent.log;
+    if (log.lastIndex() > carried.back().index && log.has(log.lastIndex()) && log.at(log.lastIndex()).command())
+        addSentences(step.text, {QT_TRANSLATE_NOOP("text", "The newer %1 stays in the log."),
+                                 {commandNames({{log.lastIndex(), log.at(log.lastIndex())}})}});
     return true;
 }
 

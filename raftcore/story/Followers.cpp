@@ -2,7 +2,7 @@
 #include "raftcore/story/Followers.h"
 
 #include "raftcore/explain/Reach.h"
-#include "raftcore/simulation/actions/NetworkActions.h"
+#include "raftcore/simulation/actions/Actions.h"
 
 namespace raft::story {
 
@@ -81,6 +81,7 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
             QT_TRANSLATE_NOOP("text", "%1 takes a snapshot of its state, which stands for its log up to entry %2."),
             {number(taken->values[0])});
     }
+    followRestart(telling);
     if (leads(*telling.host))
         return observeLeader(telling);
     const Index firstDeleted = telling.cluster.justDeleted().first;
@@ -103,6 +104,27 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
                      : QT_TRANSLATE_NOOP(
                            "text", "%1 installs the snapshot up to entry %2, and still lacks what came after it."),
             {number(installed->values[0])});
+}
+
+/// Such a server has nothing to catch up on, so no other step says that it has recovered.
+void Followers::followRestart(const Telling& telling) {
+    constexpr Index kMostNamed = 5;
+    const Cluster& cluster = telling.cluster;
+    const ServerState& state = telling.state();
+    if (telling.event.action && telling.event.action->is<action::Restart>() && knownLeader(cluster) != 0 &&
+        telling.isSound && state.persistent.log.hash() == cluster.committed().hash() &&
+        !std::exchange(isRestartFollowed_, true))
+        restarted_ = state.id;
+    if (state.id != restarted_ || telling.sender() == 0 || state.commitIndex == 0)
+        return;
+    restarted_ = 0;
+    const std::vector<IndexedEntry> commands =
+        state.commitIndex == state.persistent.log.lastIndex() && state.commitIndex <= kMostNamed
+            ? commandsFrom(state.persistent.log, 1)
+            : std::vector<IndexedEntry>();
+    if (!commands.empty() && !repairOf(state.id).isBehind && !telling.reason(Reason::entriesAppended))
+        telling.tellOfHost(StoryKind::detail, kLearnsCommits,
+                           {cluster.nameOf(telling.sender()), commandNames(commands)});
 }
 
 void Followers::observeLeader(const Telling& telling) {

@@ -29,6 +29,7 @@ private:
     [[nodiscard]] Repair& repairOf(ServerId id);
     void markBehind(const Host& host);
     void compareWith(const Cluster& cluster, ServerId leader, bool onlyUnreached);
+    void followRestart(const Telling& telling);
     void observeLeader(const Telling& telling);
     void checkCaughtUp(const Telling& telling);
 
@@ -37,6 +38,9 @@ private:
     /// The last term in which the search for a shared entry was told.
     Term repairTerm_ = 0;
     std::size_t snapshots_ = 0;
+    /// The first server that has restarted under a leader with all of the log, until it hears of the commits.
+    ServerId restarted_ = 0;
+    bool isRestartFollowed_ = false;
 };
 
 /// The committed commands that a server lacks. Empty if they are too many to look at, or compacted.

@@ -61,7 +61,9 @@ inline constexpr const char* kTimersAligned =
     QT_TRANSLATE_NOOP("text", "The election timers are set to run out together.");
 inline constexpr const char* kWasCandidate =
     QT_TRANSLATE_NOOP("text", "%1 was a candidate, and its election ends with that.");
-inline constexpr const char* kHeldByFew = QT_TRANSLATE_NOOP("text", "%1 hold %2, but they are no majority.");
+inline constexpr const char* kLearnsCommits =
+    QT_TRANSLATE_NOOP("text", "%1 hears from %2 how much is committed, and applies %3 again.");
+inline constexpr const char* kHeldByFew = QT_TRANSLATE_NOOP("text", "%1 hold %2, which is too few for a commit.");
 inline constexpr const char* kWinsWithVote = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.");
 inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3.");
 inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down.");

@@ -53,7 +53,7 @@ int importanceOf(Kind kind) {
 }
 
 static int importanceOf(const StoryStep& step) {
-    if (step.text.source == kEndsJoint && step.kind == Kind::detail)
+    if ((step.text.source == kEndsJoint || step.text.source == kLearnsCommits) && step.kind == Kind::detail)
         return importanceOf(Kind::committed);
     // Without these, what follows looks like a fault of the program.
     if (step.text.source == kAsksThoughRemoved || step.text.source == kOfEarlierTerm ||

@@ -152,6 +152,9 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "When a server loses its disk");
     if (run.says(story::kDiskForgets))
         return QT_TRANSLATE_NOOP("text", "When a disk forgets what it has written");
+    if (run.next(run.saying(story::kRestarts), StoryKind::read) < run.saying(story::kLearnsCommits) &&
+        run.says(story::kLearnsCommits))
+        return QT_TRANSLATE_NOOP("text", "A restarted server must learn again what is committed");
     // Raft has kept its promises then. It is the client that has asked for less.
     const auto isLocalRead = [](const Action& each) {
         return each.is<action::Read>() && each.as<action::Read>()->mode == ReadMode::local;

@@ -164,11 +164,8 @@ void ExportSource::takeView() {
     const scene::RunView view = scene::readView(scenario_.view, timeline_.present());
     places_ = view.places;
     const bool wantsTable = settings_.parts && settings_.parts->contains(scene::Part::logs);
-    // Only the ring has a box for a read, so it stays unless there is an entry to lose, too.
-    const auto deletion = timeline_.history().previous(to_, {raft::mark::kDeleted});
     const bool wantsRows = view.layout == scene::Layout::ring && !settings_.parts && from_ < to_ && tellsOwnStory() &&
-                           places_.empty() && (!isAboutReads() || deletion) &&
-                           outgrowsRing(timeline_.history().stateAfter(to_));
+                           places_.empty() && outgrowsRing(timeline_.history().stateAfter(to_));
     layout_ = settings_.layout.value_or(wantsTable  ? scene::Layout::ring
                                         : wantsRows ? scene::Layout::rows
                                                     : view.layout);

@@ -8,7 +8,7 @@
 #include "widgets/scene/panels/Legend.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/sheet/Figure.h"
-#include "widgets/scene/stage/RequestBox.h"
+#include "widgets/scene/stage/ClientGlyph.h"
 #include "widgets/text/Catalogue.h"
 
 #include <span>

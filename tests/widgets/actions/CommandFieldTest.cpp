@@ -146,6 +146,16 @@ TEST_F(CommandTest, AServersMenuOpensTheFieldForIt) {
     EXPECT_EQ(cluster().requests()[0].server, other);
 }
 
+TEST_F(CommandTest, ANewRunForgetsTheServerThatTheFieldWasOpenedFor) {
+    electLeader();
+    chooseFromStage(scene::serverId(1), {"Submit a command to S1…"});
+    ASSERT_EQ(field().destination(), "to S1");
+
+    session().replace(raft::ClusterConfiguration::ofSize(3, 0));
+
+    EXPECT_NE(field().destination(), "to S1");
+}
+
 TEST_F(CommandTest, WithoutALeaderItSaysSoAndDoesNothing) {
     submit("set x 1");
 

@@ -3,6 +3,7 @@
 #include "tests/widgets/export/RandomScene.h"
 #include "tests/widgets/export/StepsOfExports.h"
 #include "widgets/scene/frame/Details.h"
+#include "widgets/scene/stage/ClientGlyph.h"
 
 // What exports say and draw must be true of the run, whatever its author has done.
 
@@ -407,6 +408,42 @@ TEST_F(ActedScenes, TheCrashOfACandidateSaysWhatItEnds) {
            {"at": 313, "do": "stop", "server": 1})",
         80, 5);
     EXPECT_TRUE(has(texts(), "S1 crashes. It was a candidate")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ActedScenes, ALateCopyIsDrawnAloneAndSeenToArrive) {
+    act(write(300, "door=open") + R"(, {"do": "duplicate", "message": "AppendEntries", "to": 2},
+           {"do": "delay", "message": "AppendEntries", "to": 2, "by": 200}, )" +
+            write(350, "door=shut"),
+        70);
+    EXPECT_TRUE(has(texts(), "One of the two copies is delayed by 200 ms.")) << raft::listOf(texts(), "\n");
+    EXPECT_EQ(arrowsOfStep("The newer door=shut stays").size(), 1U);
+    const raft::EventIndex arrival = stepWith("second copy").moment.events - 1;
+    const scene::VideoScript video = gif();
+    EXPECT_GE(std::ranges::count_if(video.frames,
+                                    [&](const scene::VideoFrame& each) {
+                                        return each.events <= arrival &&
+                                               each.time > history().record(arrival).time - 50'000;
+                                    }),
+              6);
+}
+
+TEST_F(ActedScenes, ARestartedServerIsSaidToLearnItsCommitsAgain) {
+    const std::string read = R"("do": "read", "server": 1, "key": "price", "mode": "local"})";
+    act(write(300, "stock=40") + ", " + write(350, "price=9") +
+            R"(, {"at": 500, "do": "stop", "server": 1}, {"at": 600, "do": "restart", "server": 1}, {)" + read +
+            R"(, {"at": 800, )" + read,
+        95);
+    EXPECT_TRUE(has(texts(), "applies stock=40 and price=9 again")) << raft::listOf(texts(), "\n");
+    const scene::VideoScript video = gif();
+    const scene::SheetLook look = source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
+    for (const auto& [words, isWrong] : {std::pair("has no value", true), std::pair("reads price=9", false)}) {
+        const scene::Sheet slide = source_->slide(stepWith(words).moment, look, {}, {});
+        EXPECT_EQ(source_->maker().frame().witnesses.empty(), !isWrong);
+        const auto hasBox = [](const scene::Layer& layer) {
+            return std::ranges::count(layer.primitives, scene::RequestBox::kId, &scene::Primitive::id) > 0;
+        };
+        EXPECT_TRUE(std::ranges::any_of(slide.find(scene::Part::stage)->picture.layers, hasBox)) << words;
+    }
 }
 
 TEST(CaptionDetails, VotersAreNotVotes) {

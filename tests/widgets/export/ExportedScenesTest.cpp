@@ -132,7 +132,7 @@ TEST_F(StepsOfExports, ARetryAndASecondCopyAreTold) {
     EXPECT_TRUE(has(texts(), "S3 has no answer from S1 and S2, and sends stock=8 again.")) << raft::listOf(texts());
     EXPECT_EQ(arrowsOfStep("again").size(), 2U);
     EXPECT_EQ(arrowsOfStep("duplicated").size(), 2U);
-    EXPECT_TRUE(has(texts(), "Both copies have reached S1."));
+    EXPECT_TRUE(has(texts(), "S1 has stored the first, so this one changes nothing."));
 }
 
 TEST_F(StepsOfExports, ALeaderThatHearsNoAnswersIsSeenToStall) {

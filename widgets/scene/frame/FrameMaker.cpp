@@ -217,16 +217,21 @@ static void addEarlierVotes(const raft::Message& last, const raft::Cluster& clus
     }
 }
 
-/// A command that reaches one follower was sent to the others, too.
-static void addOtherCopies(const raft::InFlight& copy, const raft::Cluster& cluster, const raft::BranchHistory& history,
+/// A command that gets to some followers and not to others was sent to all of them at once.
+static void addOtherCopies(const raft::Event& last, const raft::Cluster& cluster, const raft::BranchHistory& history,
                            EventBook& book, std::vector<FigureArrow>& arrows) {
-    if (copy.message->kind() != raft::MessageKind::appendEntries || copy.cause >= cluster.eventCount() ||
+    const raft::InFlight& copy = *last.message;
+    const auto appends = [](const raft::Because& each) { return each.reason == raft::Reason::entriesAppended; };
+    if (std::none_of(last.reasons.begin(), last.reasons.end(), appends) || copy.cause >= cluster.eventCount() ||
         (history.record(copy.cause).marks & raft::mark::kClient) == 0)
         return;
+    std::vector<FigureArrow> others;
     for (const raft::InFlight& flight : book.at(copy.cause).event.sent) {
-        if (flight.message->kind() == copy.message->kind() && flight.id != copy.id)
-            arrows.push_back(arrowUnderWay(flight, cluster));
+        if (flight.message->kind() == copy.message->kind() && flight.message->to != copy.message->to)
+            others.push_back(arrowUnderWay(flight, cluster));
     }
+    if (std::any_of(others.begin(), others.end(), [](const FigureArrow& each) { return each.isLost; }))
+        arrows.insert(arrows.end(), others.begin(), others.end());
 }
 
 std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& cluster) const {
@@ -277,7 +282,7 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
             arrows.back() = arrowUnderWay(answer, cluster);
     }
     if (last.record.kind == raft::EventKind::deliver)
-        addOtherCopies(*last.message, cluster, history, book_, arrows);
+        addOtherCopies(last, cluster, history, book_, arrows);
     // The reply that completes a majority stands for all that belong to it.
     const raft::Message& deciding = *last.message->message;
     const bool hasMajority = deciding.isReply() && (last.record.marks & kMajority) != 0;

@@ -589,10 +589,9 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const Frame& frame,
     }
     for (const Badge& badge : badgesOf(*server, Words()))
         addIf(id.subject == Subject::condition, badge);
-    const raft::Cluster& cluster = frame.cluster;
-    const raft::ServerState& state = cluster.server(id.server);
+    const raft::ServerState& state = frame.cluster.server(id.server);
     if (id.subject == Subject::entry && state.persistent.log.has(id.number)) {
-        samples.emplace_back(shownState(entryState(state, cluster.committed(), id.number), frame.options));
+        samples.emplace_back(shownState(entryState(state, frame.cluster.committed(), id.number), frame.options));
         addIf(state.persistent.log.at(id.number).configuration() != nullptr, &Samples::configuration);
     }
     return samples;

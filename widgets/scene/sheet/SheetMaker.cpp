@@ -171,6 +171,12 @@ void SheetMaker::scrollRows(Size size) {
 /// Removes what this sheet does not show.
 void SheetMaker::leaveOut(Frame& frame) const {
     const raft::EventIndex events = timeline_.moment().events;
+    // An old value is read once. Beside the answer to a later read, the mark would call that one wrong.
+    if (const WitnessMark last = frame.witnesses.empty() ? WitnessMark() : frame.witnesses.back();
+        frame.options.isRecording && last.index == 0 && last.event < events &&
+        timeline_.history().previous(events, {raft::mark::kAction}) > last.event &&
+        (timeline_.history().record(last.event).marks & raft::mark::kAnswer) != 0)
+        frame.witnesses.clear();
     if (state_.isSettled)
         frame.losses.clear();
     if (state_.isStill || state_.isSettled)

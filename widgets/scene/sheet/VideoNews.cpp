@@ -142,4 +142,14 @@ std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from,
     return std::move(finder).found();
 }
 
+void addArrival(VideoNews& news, const raft::BranchHistory& history, raft::EventIndex event) {
+    const raft::EventRecord record = history.record(event);
+    const auto place = firstNewsFrom(news.events, event);
+    if (record.kind != raft::EventKind::deliver || record.cause >= event ||
+        (record.marks & raft::mark::kInteresting) == 0 || (place != news.events.end() && place->event == event))
+        return;
+    news.events.insert(place, {event, history.record(record.cause).time, record.time});
+    news.repeated.erase(wayOf(record));
+}
+
 } // namespace scene

@@ -37,4 +37,7 @@ struct VideoNews {
 std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex to, bool isOfSteps,
                                 const std::function<bool()>& goesOn);
 
+/// Makes news of the message that a step is about, even if its arrival changes nothing.
+void addArrival(VideoNews& news, const raft::BranchHistory& history, raft::EventIndex event);
+
 } // namespace scene

@@ -86,6 +86,10 @@ public:
         if (!found)
             return {};
         news_ = std::move(*found);
+        for (const ScriptStep& step : steps_) {
+            if (step.events > begin)
+                addArrival(news_, history_, step.events - 1);
+        }
         findEnds();
         if (!plan_.speed)
             fit();
@@ -378,6 +382,8 @@ VideoScript clipOfStep(raft::Timeline& timeline, raft::EventIndex from, raft::Ev
     constexpr double kLongestClip = 6;
     const raft::BranchHistory& history = timeline.history();
     VideoNews news = *newsOf(timeline, from, to, true, {});
+    if (to > from)
+        addArrival(news, history, to - 1);
     // What comes before the step's own command or election is left over from the step before.
     const auto begins = [&history](const News& each) {
         return (history.record(each.event).marks & (raft::mark::kClient | raft::mark::kElection)) != 0;

@@ -9,12 +9,12 @@
 #include "widgets/scene/logs/MessageBanner.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/stage/Badges.h"
+#include "widgets/scene/stage/ClientGlyph.h"
 #include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/Division.h"
 #include "widgets/scene/stage/LinkGlyph.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageKey.h"
-#include "widgets/scene/stage/RequestBox.h"
 #include "widgets/scene/stage/StageWords.h"
 
 #include <span>
@@ -343,7 +343,8 @@ private:
 
     [[nodiscard]] double endOfLogs() const { return geometry_.indexToX(geometry_.columns + 1); }
 
-    /// Where no message needs the lanes, the client stands in their place. Otherwise it stands behind the logs.
+    /// Where no message needs the lanes, the client stands in their place. Otherwise it stands behind the logs, or
+    /// beside them.
     void drawRequest(const raft::Request& request) {
         const Point disc = layout_.find(request.server)->center;
         const double gap = plain_.size;
@@ -361,6 +362,13 @@ private:
             if (place.right() <= canvas_.size.width)
                 return box.draw(top_, place, {behind, disc.y});
         }
+        // Long logs and their values leave only the gap between two rows.
+        const RequestBox box(request, frame_.cluster, plain_.size, RequestBox::Form::line, canvas_);
+        const double down = request.server == facts_.servers.back().id && geometry_.rows > 1 ? -1 : 1;
+        const Rect place{geometry_.cells.x, disc.y + down * geometry_.rowStep / 2 - box.size().height / 2,
+                         box.size().width, box.size().height};
+        if (place.height <= geometry_.rowGap() && place.right() <= canvas_.size.width)
+            box.draw(top_, place, {place.x + plain_.size, disc.y + down * geometry_.cell.height / 2});
     }
 
     void drawConditions(const ServerFact& fact, double y) {

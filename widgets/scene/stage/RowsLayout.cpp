@@ -2,6 +2,7 @@
 #include "widgets/scene/frame/Details.h"
 #include "widgets/scene/logs/LogColumns.h"
 #include "widgets/scene/stage/Badges.h"
+#include "widgets/scene/stage/ClientGlyph.h"
 #include "widgets/scene/stage/Lanes.h"
 #include "widgets/scene/stage/MessageGlyph.h"
 #include "widgets/scene/stage/Rows.h"
@@ -226,8 +227,14 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
     };
     const double needed = ifFits(std::max(kept.indexes, neededDetails(frame).indexes()),
                                  room - widths.least - kLeastLanes * layout.sizes.glyph);
+    // A narrow figure has the box of a client in the place of its lanes.
+    constexpr double kClientBox = 7.5;
+    const double box = frame.arrows && !frame.options.presentation && requestToShow(frame)
+                           ? std::min(kClientBox * rows.logs.texts.least, room - widths.least)
+                           : 0;
     const double lanes =
-        logs.isBoard() ? kRowsMargin : lanesWidth(room - needed, widths, count, layout, frame.options.isRecording);
+        logs.isBoard() ? kRowsMargin
+                       : std::max(box, lanesWidth(room - needed, widths, count, layout, frame.options.isRecording));
     // Values that are only welcome move no disc. They make the cells narrow only if the user asks for them.
     const bool isAsked = frame.selected && frame.selected->subject == Subject::server;
     const double atEase = std::max(widths.least, isAsked ? 0 : kAtEase * widths.ample);

@@ -6,12 +6,12 @@
 #include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/picture/Sketch.h"
+#include "widgets/scene/stage/ClientGlyph.h"
 #include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageArrows.h"
 #include "widgets/scene/stage/MessageCard.h"
 #include "widgets/scene/stage/MessageKey.h"
-#include "widgets/scene/stage/RequestBox.h"
 #include "widgets/scene/stage/ServerGlyph.h"
 
 #include <algorithm>
