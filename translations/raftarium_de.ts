@@ -31373,15 +31373,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 zählt sich nicht mehr mit, bleibt aber Leader, bis sie committet ist.</translation>
     </message>
     <message>
-        <source>Once more a new leader is elected: now it is %1.</source>
-        <translation>Noch einmal wird ein neuer Leader gewählt: Jetzt ist es %1.</translation>
-    </message>
-    <message>
-        <source>So it goes on: %2 more leaders are elected, and the last is %1.</source>
-        <extracomment>The number is 2 or more</extracomment>
-        <translation>So geht es weiter: %2 weitere Leader werden gewählt, zuletzt %1.</translation>
-    </message>
-    <message>
         <source>%1 catches up: it gets %2.</source>
         <translation>%1 holt auf: Er bekommt %2.</translation>
     </message>
@@ -31493,6 +31484,47 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A restarted server must learn again what is committed</source>
         <translation>Nach einem Neustart muss ein Server wieder erfahren, was committet ist</translation>
+    </message>
+    <message>
+        <source>After this refusal, it tries from index %1 instead of %2.</source>
+        <translation>Nach dieser Ablehnung versucht er es ab Index %1 statt %2.</translation>
+    </message>
+    <message>
+        <source>%1 begins a joint configuration of the old and the new voters.</source>
+        <translation>%1 beginnt eine gemeinsame Konfiguration der alten und der neuen Wähler.</translation>
+    </message>
+    <message>
+        <source>A new leader searches back to where the logs match</source>
+        <translation>Ein neuer Leader sucht rückwärts, bis die Logs übereinstimmen</translation>
+    </message>
+    <message>
+        <source>Now there is a match, and the missing entries follow.</source>
+        <translation>Jetzt passt es, und die fehlenden Einträge folgen.</translation>
+    </message>
+    <message>
+        <source>So it goes on.</source>
+        <translation>So geht es weiter.</translation>
+    </message>
+    <message>
+        <source>So it goes on, with %1 more leaders.</source>
+        <extracomment>The number is 4 or more</extracomment>
+        <translation>So geht es weiter, mit %1 weiteren Leadern.</translation>
+    </message>
+    <message>
+        <source>%1 holds the entry, but does not know yet that it is committed.</source>
+        <translation>%1 hat den Eintrag, weiß aber noch nicht, dass er committet ist.</translation>
+    </message>
+    <message>
+        <source>A message from %2 tells %1 that %3 is committed.</source>
+        <translation>Eine Nachricht von %2 sagt %1, dass %3 committet ist.</translation>
+    </message>
+    <message>
+        <source>%1 comes back as a follower, because no disk keeps a role.</source>
+        <translation>%1 kommt als Follower zurück, denn keine Platte speichert eine Rolle.</translation>
+    </message>
+    <message>
+        <source>A leader that restarts is only a follower</source>
+        <translation>Ein Leader ist nach dem Neustart nur Follower</translation>
     </message>
 </context>
 </TS>

@@ -31341,15 +31341,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 不再把自己计算在内，但在它提交之前仍是领导者。</translation>
     </message>
     <message>
-        <source>Once more a new leader is elected: now it is %1.</source>
-        <translation>又选出了新的领导者：现在是 %1。</translation>
-    </message>
-    <message>
-        <source>So it goes on: %2 more leaders are elected, and the last is %1.</source>
-        <extracomment>The number is 2 or more</extracomment>
-        <translation>如此反复：又选出了 %2 任领导者，最后一任是 %1。</translation>
-    </message>
-    <message>
         <source>%1 catches up: it gets %2.</source>
         <translation>%1 追上来：它得到 %2。</translation>
     </message>
@@ -31461,6 +31452,47 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A restarted server must learn again what is committed</source>
         <translation>重启的服务器必须重新得知哪些已提交</translation>
+    </message>
+    <message>
+        <source>After this refusal, it tries from index %1 instead of %2.</source>
+        <translation>这次被拒绝后，它改从索引 %1 而不是 %2 开始尝试。</translation>
+    </message>
+    <message>
+        <source>%1 begins a joint configuration of the old and the new voters.</source>
+        <translation>%1 开始一个由新旧投票成员组成的联合配置。</translation>
+    </message>
+    <message>
+        <source>A new leader searches back to where the logs match</source>
+        <translation>新领导者向前回溯，直到日志一致</translation>
+    </message>
+    <message>
+        <source>Now there is a match, and the missing entries follow.</source>
+        <translation>现在对上了，缺少的条目随后送到。</translation>
+    </message>
+    <message>
+        <source>So it goes on.</source>
+        <translation>如此反复。</translation>
+    </message>
+    <message>
+        <source>So it goes on, with %1 more leaders.</source>
+        <extracomment>The number is 4 or more</extracomment>
+        <translation>如此反复，又换了 %1 任领导者。</translation>
+    </message>
+    <message>
+        <source>%1 holds the entry, but does not know yet that it is committed.</source>
+        <translation>%1 持有该条目，但还不知道它已提交。</translation>
+    </message>
+    <message>
+        <source>A message from %2 tells %1 that %3 is committed.</source>
+        <translation>来自 %2 的消息告诉 %1，%3 已提交。</translation>
+    </message>
+    <message>
+        <source>%1 comes back as a follower, because no disk keeps a role.</source>
+        <translation>%1 以跟随者的身份回来，因为磁盘不保存角色。</translation>
+    </message>
+    <message>
+        <source>A leader that restarts is only a follower</source>
+        <translation>重启后的领导者只是跟随者</translation>
     </message>
 </context>
 </TS>

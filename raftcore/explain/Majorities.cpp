@@ -67,7 +67,14 @@ Text noElectionText(const Cluster& cluster) {
     };
     if (running == 0)
         return kNoServerRuns;
-    if (running == 2 && cluster.hosts().size() == 3 && cluster.network().hasCuts() &&
+    const auto isCutOff = [&cluster](const Host& one) {
+        return one.isActive() && std::any_of(cluster.hosts().begin(), cluster.hosts().end(), [&](const Host& other) {
+                   return other.isActive() && other.id() != one.id() && cluster.network().isCut(one.id(), other.id());
+               });
+    };
+    if (running == 2 && cluster.hosts().size() == 3 &&
+        std::all_of(cluster.hosts().begin(), cluster.hosts().end(),
+                    [&](const Host& host) { return !host.isActive() || isCutOff(host); }) &&
         std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))
         return QT_TRANSLATE_NOOP("text", "The two running servers do not reach each other, so nobody can be elected.");
     if (2 * running > cluster.hosts().size() || !std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))

@@ -116,6 +116,13 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
                                 {key, valueOf(latest.value)}});
         else if (isStale)
             addSentences(text, QT_TRANSLATE_NOOP("text", "That is out of date."));
+        const Log& log = telling.cluster.server(request.server).persistent.log;
+        const Log& committed = telling.cluster.committed();
+        if (isStale && telling.cluster.server(request.server).commitIndex < latest.applied && log.has(latest.applied) &&
+            committed.has(latest.applied) && log.at(latest.applied) == committed.at(latest.applied))
+            addSentences(text,
+                         {QT_TRANSLATE_NOOP("text", "%1 holds the entry, but does not know yet that it is committed."),
+                          {server}});
         if (telling.reason(Reason::readLocally))
             addSentences(text, {QT_TRANSLATE_NOOP("text", "This is a local read: %1 does not check with the others."),
                                 {server}});

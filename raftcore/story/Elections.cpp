@@ -64,6 +64,8 @@ void Elections::observe(const Telling& telling) {
         if (StoryStep* crash = telling.actionStep(); crash && before.role == Role::candidate && telling.host->stopped &&
                                                      !hopeless_.contains(state.id) && before.term > won_)
             crash->text.next.insert(crash->text.next.begin(), {kWasCandidate, {telling.name()}});
+        if (before.role == Role::leader && telling.host->stopped)
+            crashedLeader_ = state.id;
         if (role == Role::leader)
             win(telling, before);
         else if (role != Role::follower)
@@ -71,6 +73,11 @@ void Elections::observe(const Telling& telling) {
     } else if (role == Role::preCandidate && telling.reason(Reason::preVoteStarted)) {
         campaign(telling, std::exchange(now, {role, now.term}));
     }
+    // Nobody has replaced it yet, so it could be expected to lead on.
+    if (StoryStep* restart = telling.actionStep(); restart && state.id == crashedLeader_ &&
+                                                   restart->text.source == kRestarts && !telling.host->isGuest() &&
+                                                   telling.isSound)
+        restart->text.next.insert(restart->text.next.begin(), {kLedBefore, {telling.name()}});
     if (role == Role::candidate || role == Role::preCandidate) {
         seen(state.id).votes = state.votesGranted;
         if (!isNew && telling.sender() != 0)
@@ -133,6 +140,10 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
     const bool isPreVote = telling.state().role == Role::preCandidate;
     const MessageKind request = isPreVote ? MessageKind::preVote : MessageKind::requestVote;
     const bool isByHand = telling.actionStep() && telling.event.action->is<action::Timeout>();
+    if (isByHand || telling.reason(Reason::electionTransferred))
+        prompted_.insert(id);
+    else if (before.role != Role::preCandidate || isPreVote)
+        prompted_.erase(id);
     if (isRemoved(telling)) {
         if (isByHand || !removed_.contains(id))
             telling.tellOfHost(StoryKind::detail, kAsksThoughRemoved);
@@ -159,7 +170,6 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
             telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id});
         ++attempts_;
         first_ = id;
-        isByHand_ = isByHand || telling.reason(Reason::electionTransferred);
         termBefore_ = std::exchange(term_, term);
         candidates_ = {};
         candidates_.insert(id);
@@ -310,7 +320,7 @@ void Elections::win(const Telling& telling, const Seen& before) {
     if (telling.host->isGuest())
         voters = {};
     Text text = victoryText(telling.cluster, state.id, voters);
-    if (telling.host->clock.speed() > kTrueSpeed && !isByHand_)
+    if (telling.host->clock.speed() > kTrueSpeed && !prompted_.contains(state.id))
         addSentences(text, {attempts_ == 1 && first_ == state.id
                                 ? kFirstByClock
                                 : QT_TRANSLATE_NOOP("text", "The fast clock of %1 has shortened its timeout."),
@@ -328,6 +338,7 @@ void Elections::win(const Telling& telling, const Seen& before) {
         addSentences(text, attempts_ == 2 ? Text(kNoWinnerBefore, {number(termBefore_)})
                                           : Text(kNoWinnersBefore, {number(attempts_ - 1)}));
     telling.tell(StoryKind::leader, std::move(text), serversWith(state.id, voters));
+    crashedLeader_ = 0;
     attempts_ = 0;
     won_ = std::max(won_, term);
     knowsAttempts_ = true;

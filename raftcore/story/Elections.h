@@ -46,9 +46,11 @@ private:
     /// The latest term that was won. A server that has lost its disk can campaign for an earlier one.
     Term won_ = 0;
     ServerSet candidates_;
-    /// The first of them, and whether anything but its own timer has made it begin.
     ServerId first_ = 0;
-    bool isByHand_ = false;
+    /// The last leader, if it has crashed.
+    ServerId crashedLeader_ = 0;
+    /// The servers whose latest candidacy somebody else has begun, rather than their own timers.
+    ServerSet prompted_;
     std::size_t attempts_ = 0;
     /// False while it has not seen the first of these attempts.
     bool knowsAttempts_;

@@ -136,7 +136,16 @@ Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubje
     return result;
 }
 
-Steps withTurmoilAsOne(const Steps& steps, const Cluster& names) {
+static Text textOfVictories(std::span<const Steps::const_iterator> victories) {
+    constexpr std::size_t kMostNamed = 3;
+    const bool areMany = victories.size() > kMostNamed;
+    Text text(areMany ? kGoesOnLong : kGoesOn, {number(victories.size())});
+    for (const auto each : areMany ? victories.last(1) : victories)
+        addSentences(text, shortestTextOf(*each));
+    return text;
+}
+
+Steps withTurmoilAsOne(const Steps& steps) {
     constexpr std::size_t kToldWhole = 2;
     // Each new leader repairs logs, and that is no news either.
     const auto isOfElections = [](const StoryStep& each) {
@@ -161,14 +170,13 @@ Steps withTurmoilAsOne(const Steps& steps, const Cluster& names) {
         }
         result.insert(result.end(), first, std::next(victories[kToldWhole - 1]));
         StoryStep& rest = result.emplace_back(*victories.back());
+        rest.text = textOfVictories(std::span(victories).subspan(kToldWhole));
         // The old leader's stepping down is part of it.
         if (const auto after = std::next(victories.back());
             after != end && after->kind == StoryKind::stepsDown && after->servers.front() != rest.servers.front()) {
             std::tie(rest.event, rest.time) = std::tie(after->event, after->time);
             victories.back() = after;
         }
-        rest.text = counted(victories.size() - kToldWhole, kChangesAgain, kKeepsChanging,
-                            {names.nameOf(rest.servers.front()), number(victories.size() - kToldWhole)});
         result.insert(result.end(), std::next(victories.back()), end);
         first = end;
     }

@@ -95,10 +95,11 @@ Steps withWholeCommands(const Steps& steps, const Cluster& names) {
 }
 
 /// Moves the step of a command that cannot be committed to the moment at which it has got as far as it can.
-void awaitCopies(Steps& steps) {
+void awaitCopies(Steps& steps, const IsPinned& isPinned) {
     StoryStep* last = nullptr;
     for (StoryStep& step : steps) {
-        if (step.text.source == kHeldByFew && last && last->kind == Kind::stuck && last->commands == step.commands)
+        if (step.text.source == kHeldByFew && last && last->kind == Kind::stuck && last->commands == step.commands &&
+            !(isPinned && isPinned(last->event)))
             std::tie(last->event, last->time) = std::tie(step.event, step.time);
         last = step.isMinor ? last : &step;
     }
@@ -229,8 +230,8 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
         const bool followsAction = i > 0 && steps[i - 1].kind == Kind::action && steps[i - 1].event == steps[i].event;
         if ((areVotersNamed || followsAction) && text.source == kBeginsJoint)
             text.source = kBeginsJointInShort;
-        if (text.next.size() > 1 && text.next.front().source == kKeptOnDisk)
-            text.next.erase(text.next.begin());
+        if (text.next.size() > 1 && (text.next.front().source == kKeptOnDisk || text.next.front().source == kLedBefore))
+            std::erase_if(text.next, [](const Text& each) { return each.source == kKeptOnDisk; });
         const auto isCounted = [&](const Text& each) {
             return each.source == kReachesOnly && i > 0 &&
                    std::count(steps[i - 1].text.next.begin(), steps[i - 1].text.next.end(),
@@ -303,8 +304,8 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names) {
         // The first aside of a restart is about that one server.
         const std::vector<Text>& asides = run.back().text.next;
         for (std::size_t i = 0; i < asides.size(); ++i) {
-            if (asides[i].source != kKeptOnDisk && asides[i].source != kTimerBeginsAgain &&
-                (i > 0 || all.commands.empty()))
+            if (asides[i].source != kKeptOnDisk && asides[i].source != kLedBefore &&
+                asides[i].source != kTimerBeginsAgain && (i > 0 || all.commands.empty()))
                 addSentences(all.text, asides[i]);
         }
         return all;
@@ -444,9 +445,9 @@ void nameShutdowns(Steps& steps) {
 
 } // namespace
 
-std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) {
+std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, const IsPinned& isPinned) {
     keepFewBlockades(steps);
-    awaitCopies(steps);
+    awaitCopies(steps, isPinned);
     const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
     if (!std::all_of(steps.begin(), steps.end(), isMinor))
         std::erase_if(steps, isMinor);
@@ -454,7 +455,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end) 
     markRoutineEndsOfJoint(steps);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);
-    steps = withTurmoilAsOne(steps, end);
+    steps = withTurmoilAsOne(steps);
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(steps, end)));
     steps = withLossesAsOne(withCrashesAsOne(withRepairsAsOne(steps, end), end), end);
     steps = withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(steps)));
@@ -471,7 +472,9 @@ static bool isConclusion(const StoryStep& step) {
 
 Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     const auto isOf = [](Kind kind) { return [kind](const StoryStep& each) { return each.kind == kind; }; };
-    if (knownLeader(end) == 0 || !isPredictable(end) || std::any_of(steps.begin(), steps.end(), isOf(Kind::violation)))
+    // After a step with news of its own, it would only distract.
+    if (steps.empty() || steps.back().kind != Kind::standing || knownLeader(end) == 0 || !isPredictable(end) ||
+        std::any_of(steps.begin(), steps.end(), isOf(Kind::violation)))
         return {};
     const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
     if (std::any_of(commit, steps.end(), isOf(Kind::leader)))

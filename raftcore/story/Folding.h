@@ -4,6 +4,8 @@
 #include "raftcore/simulation/Cluster.h"
 #include "raftcore/story/StoryStep.h"
 
+#include <functional>
+
 // Merges the steps of a story whose end is known.
 
 namespace raft {
@@ -11,10 +13,13 @@ namespace raft {
 /// Crashes, or restarts, that follow each other sooner than this are one step.
 inline constexpr Time kQuickSuccession = 200'000;
 
+/// Whether an author has a caption or a tick at this event. A step must not be moved away from those.
+using IsPinned = std::function<bool(EventIndex)>;
+
 /// The story in few steps, at most one for each event. Elections become their outcome unless they are the subject, a
 /// command and its commit become one step, and neighbours of one kind merge. A merged step has the moment of its last
 /// part. `end` gives the servers their names.
-std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end);
+std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, const IsPinned& isPinned = {});
 
 /// Adds how things stand at the end, unless the last step has said all that matters.
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end);

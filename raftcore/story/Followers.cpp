@@ -81,6 +81,7 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
             QT_TRANSLATE_NOOP("text", "%1 takes a snapshot of its state, which stands for its log up to entry %2."),
             {number(taken->values[0])});
     }
+    followRead(telling);
     followRestart(telling);
     if (leads(*telling.host))
         return observeLeader(telling);
@@ -106,6 +107,24 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
             {number(installed->values[0])});
 }
 
+/// Without this step, a second read would give another answer for no reason.
+void Followers::followRead(const Telling& telling) {
+    const ServerState& state = telling.state();
+    const Log& committed = telling.cluster.committed();
+    if (telling.reason(Reason::readLocally) && state.id != restarted_ && state.commitIndex < committed.lastIndex() &&
+        state.persistent.log.hash() == committed.hash())
+        std::tie(unaware_, unknownFrom_) = std::pair(state.id, state.commitIndex + 1);
+    if (state.id != unaware_ || state.commitIndex < unknownFrom_)
+        return;
+    unaware_ = 0;
+    const Log& log = state.persistent.log;
+    if (telling.sender() != 0 && !leads(*telling.host) && log.has(state.commitIndex) &&
+        log.at(state.commitIndex).command())
+        telling.tellOfHost(
+            StoryKind::detail, QT_TRANSLATE_NOOP("text", "A message from %2 tells %1 that %3 is committed."),
+            {telling.cluster.nameOf(telling.sender()), commandNames({{state.commitIndex, log.at(state.commitIndex)}})});
+}
+
 /// Such a server has nothing to catch up on, so no other step says that it has recovered.
 void Followers::followRestart(const Telling& telling) {
     constexpr Index kMostNamed = 5;
@@ -125,6 +144,20 @@ void Followers::followRestart(const Telling& telling) {
     if (!commands.empty() && !repairOf(state.id).isBehind && !telling.reason(Reason::entriesAppended))
         telling.tellOfHost(StoryKind::detail, kLearnsCommits,
                            {cluster.nameOf(telling.sender()), commandNames(commands)});
+}
+
+/// `names` are those of the leader and the follower.
+static Text searchText(const Because& stepBack, const std::vector<std::string>& names) {
+    Text text(stepBack.reason == Reason::nextSkippedBack
+                  ? QT_TRANSLATE_NOOP(
+                        "text", "%1 looks for the last entry that it shares with %2, and goes back by whole terms.")
+                  : QT_TRANSLATE_NOOP(
+                        "text", "%1 looks for the last entry that it shares with %2, and goes back entry by entry."),
+              names);
+    addSentences(text,
+                 {QT_TRANSLATE_NOOP("text", "After this refusal, it tries from index %1 instead of %2."),
+                  {number(stepBack.values[of::PeerIndex::after]), number(stepBack.values[of::PeerIndex::before])}});
+    return text;
 }
 
 void Followers::observeLeader(const Telling& telling) {
@@ -158,15 +191,9 @@ void Followers::observeLeader(const Telling& telling) {
                 {state.id, peer});
         else if (isBack && (++repair.stepsBack == 2 || skips) &&
                  std::exchange(repairTerm_, state.persistent.currentTerm) != state.persistent.currentTerm)
-            telling.tell(
-                StoryKind::repair,
-                {because.reason == Reason::nextSkippedBack
-                     ? QT_TRANSLATE_NOOP(
-                           "text", "%1 looks for the last entry that it shares with %2, and goes back by whole terms.")
-                     : QT_TRANSLATE_NOOP(
-                           "text", "%1 looks for the last entry that it shares with %2, and goes back entry by entry."),
-                 names},
-                {state.id, peer});
+            // For a server that joins with an empty log, that is routine.
+            telling.tell(StoryKind::repair, searchText(because, names), {state.id, peer}).isMinor =
+                !state.configuration.isVoter(peer);
     }
 }
 

@@ -30,6 +30,7 @@ private:
     void markBehind(const Host& host);
     void compareWith(const Cluster& cluster, ServerId leader, bool onlyUnreached);
     void followRestart(const Telling& telling);
+    void followRead(const Telling& telling);
     void observeLeader(const Telling& telling);
     void checkCaughtUp(const Telling& telling);
 
@@ -41,6 +42,9 @@ private:
     /// The first server that has restarted under a leader with all of the log, until it hears of the commits.
     ServerId restarted_ = 0;
     bool isRestartFollowed_ = false;
+    /// A follower that was read from while it did not know of a commit, and the first index that it did not know of.
+    ServerId unaware_ = 0;
+    Index unknownFrom_ = 0;
 };
 
 /// The committed commands that a server lacks. Empty if they are too many to look at, or compacted.

@@ -46,11 +46,9 @@ inline constexpr const char* kLeadsWithoutVote =
 inline constexpr const char* kIsNoVoter = QT_TRANSLATE_NOOP("text", "%1 is no longer a voter, and steps down.");
 inline constexpr const char* kCannotWin = QT_TRANSLATE_NOOP("text", "%1 asks for votes, but cannot win.");
 inline constexpr const char* kRaisesTerm = QT_TRANSLATE_NOOP("text", "Each new attempt raises its term.");
-inline constexpr const char* kChangesAgain =
-    QT_TRANSLATE_NOOP("text", "Once more a new leader is elected: now it is %1.");
-//: The number is 2 or more
-inline constexpr const char* kKeepsChanging =
-    QT_TRANSLATE_NOOP("text", "So it goes on: %2 more leaders are elected, and the last is %1.");
+inline constexpr const char* kGoesOn = QT_TRANSLATE_NOOP("text", "So it goes on.");
+//: The number is 4 or more
+inline constexpr const char* kGoesOnLong = QT_TRANSLATE_NOOP("text", "So it goes on, with %1 more leaders.");
 inline constexpr const char* kCatchesUp = QT_TRANSLATE_NOOP("text", "%1 catches up: it gets %2.");
 inline constexpr const char* kNoLongerHears =
     QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader, but reaches enough others for an election.");
@@ -63,6 +61,8 @@ inline constexpr const char* kWasCandidate =
     QT_TRANSLATE_NOOP("text", "%1 was a candidate, and its election ends with that.");
 inline constexpr const char* kLearnsCommits =
     QT_TRANSLATE_NOOP("text", "%1 hears from %2 how much is committed, and applies %3 again.");
+inline constexpr const char* kLedBefore =
+    QT_TRANSLATE_NOOP("text", "%1 comes back as a follower, because no disk keeps a role.");
 inline constexpr const char* kHeldByFew = QT_TRANSLATE_NOOP("text", "%1 hold %2, which is too few for a commit.");
 inline constexpr const char* kWinsWithVote = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.");
 inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3.");

@@ -73,6 +73,9 @@ static int importanceOf(const StoryStep& step) {
     if (isRefusedForItsLog(step) || step.text.source == kVotesSplit || step.kind == Kind::stepsDown ||
         step.text.source == kChangeCommitted)
         return importanceOf(Kind::leader);
+    // It is told only if the leader has to go back more than once, and somebody has arranged for that.
+    if (step.kind == Kind::repair)
+        return importanceOf(Kind::read);
     if (step.text.source == kIsShutDown)
         return importanceOf(Kind::committed);
     const bool beginsJoint = step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort;

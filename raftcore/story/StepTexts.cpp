@@ -111,12 +111,13 @@ Text shortestTextOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
     // A leader that has removed itself steps down with the commit.
     if (step.kind == Kind::lost || text.source == kAsksThroughLog || text.source == kLosesQuorum ||
-        text.source == kChangeCommitted)
+        text.source == kChangeCommitted || text.source == kGoesOn || text.source == kGoesOnLong)
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
         return commitOf(step);
     if (text.source == kBeginsJoint || text.source == kBeginsJointInShort)
-        return {kBeginsJointInShort, text.arguments};
+        return {QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration of the old and the new voters."),
+                text.arguments};
     if (text.source == kOfEarlierTerm)
         return {QT_TRANSLATE_NOOP("text", "%1 is from an earlier term, so its commit waits for a new entry."),
                 {commandNames(step.commands, Place::atBeginning)}};

@@ -20,6 +20,8 @@ static Text titleOfChange(std::span<const StoryStep> steps) {
     const bool stopsAll = std::any_of(steps.begin(), steps.end(), [](const StoryStep& each) {
         return std::count(each.text.next.begin(), each.text.next.end(), Text(explaining::kNoServerRuns)) > 0;
     });
+    const bool isBackAtOnce = std::any_of(
+        steps.begin(), steps.end(), [](const StoryStep& each) { return story::says(each.text, story::kLedBefore); });
     for (const StoryStep& step : steps) {
         const bool hitsLeader = leader == 0 || std::count(step.servers.begin(), step.servers.end(), leader) > 0;
         hasCommitted = hasCommitted || step.kind == StoryKind::committed;
@@ -27,6 +29,8 @@ static Text titleOfChange(std::span<const StoryStep> steps) {
             return QT_TRANSLATE_NOOP("text", "What is committed survives a crash of all servers");
         if (hitsLeader && step.text.source == story::kCrashes && !step.commands.empty())
             return QT_TRANSLATE_NOOP("text", "A leader crashes before it has committed");
+        if (hitsLeader && step.text.source == story::kCrashes && isBackAtOnce)
+            return QT_TRANSLATE_NOOP("text", "A leader that restarts is only a follower");
         if (hitsLeader && step.text.source == story::kCrashes)
             return hasCommitted ? QT_TRANSLATE_NOOP("text", "What is committed survives a leader's crash")
                                 : QT_TRANSLATE_NOOP("text", "A new election after a crash");
@@ -261,6 +265,8 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
         return QT_TRANSLATE_NOOP("text", "A higher term makes the leader step down");
     if (waitsForMajority)
         return QT_TRANSLATE_NOOP("text", "No election without a majority");
+    if (run.follows(run.next(nextLeader, StoryKind::repair), StoryKind::caughtUp))
+        return QT_TRANSLATE_NOOP("text", "A new leader searches back to where the logs match");
     if (nextLeader != steps.end())
         return titleOfChange({leading, nextLeader});
     return titleOfOneTerm(run);

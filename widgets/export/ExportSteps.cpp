@@ -239,8 +239,12 @@ raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProg
         std::erase_if(steps, [&branch](const ExportedStep& each) { return each.moment.branch != branch.id; });
         const auto [from, to] = exportedPartOf(source, branch.id);
         const raft::Cluster end = timeline.history(branch.id).stateAfter(to);
-        Story story =
-            raft::folded(raft::storyOf(timeline, branch.id, from, to, [&progress] { return progress(0); }), end);
+        const auto isPinned = [&](raft::EventIndex event) {
+            const raft::Moment moment{branch.id, event + 1, 0};
+            return source.tickAt(moment) || std::ranges::count(steps, moment, &ExportedStep::moment) > 0;
+        };
+        Story story = raft::folded(raft::storyOf(timeline, branch.id, from, to, [&progress] { return progress(0); }),
+                                   end, isPinned);
         if (!progress(0))
             return cancelled();
         raft::endOnStanding(story, end);

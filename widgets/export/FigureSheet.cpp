@@ -160,7 +160,8 @@ static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& clu
         const raft::Log& log = host.server.state().persistent.log;
         for (raft::Index index = log.lastIndex(); log.has(index); --index) {
             const std::string command = scene::shortCommand(log.at(index));
-            if (const std::string value = command.substr(std::min(command.find('='), command.size()));
+            if (const std::string value =
+                    command.substr(std::min({command.find('='), command.find("→"), command.size()}));
                 !value.empty() && shown.contains(value))
                 commands[value].insert(command);
         }

@@ -307,6 +307,16 @@ TEST_F(ActedScenes, AStuckCommandIsShownWithItsCopies) {
     EXPECT_EQ(std::ranges::count_if(arrowsOfStep("can copy it"), &scene::FigureArrow::isLost), 3);
 }
 
+TEST_F(ActedScenes, ACaptionSavedAtTheArrivalOfAStuckCommandStillReplacesItsStep) {
+    act(R"({"at": 300, "do": "partition", "groups": [[2, 3]]}, )" + write(310, "x=1"), 60, 5);
+    const std::size_t slides = texts().size();
+    raft::Scenario captioned = run_;
+    captioned.bookmarks = {{"main", history().actions().back().event + 1, "Mine."}};
+    open(raft::withStory(captioned, {true}));
+    EXPECT_TRUE(has(texts(), "Mine.") && !has(texts(), "sends x=1"));
+    EXPECT_LE(texts().size(), slides + 1) << "only how things stand can be added";
+}
+
 TEST_F(ActedScenes, TheCrossesOfLostMessagesKeepApartInANarrowPanel) {
     act(R"({"at": 300, "do": "partition", "groups": [[2, 3]]}, )" + write(310, "order=paid"), 60, 5);
     for (const int width : {250, 300, 400, 900}) {
@@ -342,7 +352,7 @@ TEST_F(ActedScenes, CandidatesThatFailAlikeShareAStep) {
 TEST_F(ActedScenes, LeadersThatKeepDeposingEachOtherAreToldInShort) {
     act(R"({"at": 300, "do": "cut", "from": 3, "to": 1})", 400);
     EXPECT_TRUE(has(texts(), "S1 no longer hears its leader")) << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(has(texts(), "So it goes on:")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "So it goes on")) << raft::listOf(texts(), "\n");
 }
 
 TEST_F(ActedScenes, ALeaderThatRemovesItselfIsSeenToLeadWithoutAVote) {
@@ -400,7 +410,6 @@ TEST_F(ActedScenes, ACommitSaysWhetherItHasWaitedForASlowLink) {
         90);
     EXPECT_TRUE(has({stepWith("x=1 is committed").text}, "without waiting for S1."));
     EXPECT_TRUE(has({stepWith("x=2 is committed").text}, "needed the slow link to S1."));
-    EXPECT_TRUE(texts().back().ends_with("No new leader was needed.")) << texts().back();
 }
 
 TEST_F(ActedScenes, TheCrashOfACandidateSaysWhatItEnds) {
@@ -434,6 +443,7 @@ TEST_F(ActedScenes, ARestartedServerIsSaidToLearnItsCommitsAgain) {
             R"(, {"at": 800, )" + read,
         95);
     EXPECT_TRUE(has(texts(), "applies stock=40 and price=9 again")) << raft::listOf(texts(), "\n");
+    EXPECT_EQ(source_->title(), "A restarted server must learn again what is committed");
     const scene::VideoScript video = gif();
     const scene::SheetLook look = source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
     for (const auto& [words, isWrong] : {std::pair("has no value", true), std::pair("reads price=9", false)}) {
@@ -444,6 +454,52 @@ TEST_F(ActedScenes, ARestartedServerIsSaidToLearnItsCommitsAgain) {
         };
         EXPECT_TRUE(std::ranges::any_of(slide.find(scene::Part::stage)->picture.layers, hasBox)) << words;
     }
+}
+
+TEST_F(ActedScenes, NoLogGrowsUnderTheTextThatItDoesNotMatch) {
+    act(R"({"at": 300, "do": "stop", "server": 5}, )" + write(310, "a=1") + ", " + write(340, "b=2") + ", " +
+            write(370, "c=3") +
+            R"(, {"at": 500, "do": "stop", "server": 3}, {"at": 1100, "do": "restart", "server": 5})",
+        260, 5);
+    const auto isGrowing = [](const raft::Cluster& then) { return then.server(5).persistent.log.lastIndex() == 1; };
+    const std::set<std::string> shown = textsWhile(isGrowing);
+    EXPECT_FALSE(shown.empty() || has({shown.begin(), shown.end()}, "does not match"));
+    EXPECT_TRUE(has(texts(StepsFor::figure), "instead of")) << raft::listOf(texts(StepsFor::figure), "\n");
+}
+
+TEST_F(ActedScenes, TheEndSaysThatTheLeaderHasOutlastedAFault) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(310, "x=1") +
+            R"(, {"at": 400, "do": "restart", "server": 1})",
+        70);
+    EXPECT_TRUE(texts().back().ends_with("No new leader was needed.")) << texts().back();
+}
+
+TEST_F(ActedScenes, VotesForACandidateThatHasCrashedAreSeenInTheVideo) {
+    act(R"({"at": 300, "do": "stop", "server": 3}, {"at": 310, "do": "timeout", "server": 1},
+           {"at": 311, "do": "stop", "server": 1})",
+        80, 5);
+    const scene::VideoScript video = gif();
+    bool isSeen = false;
+    for (std::size_t frame = 0; frame < video.frames.size(); ++frame) {
+        for (const scene::StageFacts facts = factsOf(video, frame); const scene::MessageFact& each : facts.messages)
+            isSeen = isSeen || (each.isVote && each.to == 1);
+    }
+    EXPECT_TRUE(isSeen);
+}
+
+TEST_F(ActedScenes, ALeaderThatRestartsAtOnceIsSaidToBeAFollower) {
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 3}, {"at": 420, "do": "restart", "server": 3})",
+        80);
+    EXPECT_TRUE(has(texts(), "comes back as a follower")) << raft::listOf(texts(), "\n");
+    EXPECT_EQ(source_->title(), "A leader that restarts is only a follower");
+}
+
+TEST_F(ActedScenes, AFollowerThatAnswersWithAnOldValueIsSaidToHearOfTheCommit) {
+    act(write(300, "x=1") + ", " + write(400, "x=2") +
+            R"(, {"at": 431, "do": "read", "server": 1, "key": "x", "mode": "local"})",
+        70);
+    EXPECT_TRUE(has(texts(), "does not know yet that it is committed")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "tells S1 that x=2 is committed")) << raft::listOf(texts(), "\n");
 }
 
 TEST(CaptionDetails, VotersAreNotVotes) {

@@ -31,14 +31,20 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
     const auto isMismatch = [](const raft::Because& each) {
         return each.reason == raft::Reason::appendRefusedMissing || each.reason == raft::Reason::appendRefusedTerm;
     };
+    const auto appends = [](const raft::Because& each) { return each.reason == raft::Reason::entriesAppended; };
     raft::TimelineCursor cursor(timeline);
     std::optional<raft::EventIndex> first;
     raft::ServerId leader = 0;
     raft::ServerSet refusing;
+    std::optional<raft::EventIndex> match;
     for (raft::EventIndex i = std::max(from, last - std::min(last, kFarthest)); i < last; ++i) {
         const raft::Event event = cursor.event(timeline.branch(), i);
+        if (!match && refusing.contains(event.record.server) &&
+            std::any_of(event.reasons.begin(), event.reasons.end(), appends))
+            match = i;
         if (!event.message || std::none_of(event.reasons.begin(), event.reasons.end(), isMismatch))
             continue;
+        match.reset();
         if (!first)
             std::tie(first, leader) = std::pair(i, event.message->message->from);
         if (event.message->message->from == leader)
@@ -51,6 +57,11 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         QT_TRANSLATE_NOOP("text", "The logs of %1 do not match, so %2 tries an earlier index."),
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
     texts.push_back({*first + 1, words.say(text), true});
+    // That text must not stand over a log that grows.
+    if (match)
+        texts.push_back({*match + 1,
+                         words.say(QT_TRANSLATE_NOOP("text", "Now there is a match, and the missing entries follow.")),
+                         true});
 }
 
 /// The timeouts from `from` on, before `end`, that can lead anywhere.

@@ -40,7 +40,7 @@ static bool isResentToStopped(const raft::EventRecord& record, const raft::Clust
                               const raft::BranchHistory& history) {
     const raft::Host* host = record.kind == raft::EventKind::lose ? cluster.findHost(record.server) : nullptr;
     return host && host->stopped && record.cause < record.index &&
-           (history.record(record.cause).marks & (raft::mark::kClient | raft::mark::kElection)) == 0;
+           history.record(record.cause).kind == raft::EventKind::heartbeat;
 }
 
 /// The message that a cut or blocked link loses in this event; null for other events. `cluster` is as it is before.

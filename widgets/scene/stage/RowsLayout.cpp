@@ -181,15 +181,19 @@ double indexesWidth(const LogGeometry& logs, int count) {
     return std::ceil(static_cast<double>(count) / indexLines(logs)) * indexSize(logs).width;
 }
 
+bool isFigure(const Frame& frame) { return frame.arrows && !frame.options.presentation; }
+
 /// Lanes take what the logs leave of `room`, and give it up before a log is folded. Nobody can point at an entry of a
 /// recording, so there they also give way to whole commands.
-double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLayout& layout, bool isRecording) {
+double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLayout& layout, const Frame& frame) {
     // The distance between two lanes, in sizes of a message.
     constexpr double kTightLane = 0.9;
     constexpr double kAmpleLane = 1.25;
     // Shares of the room.
     constexpr double kBesideFolded = 0.22;
     constexpr double kLeastFair = 0.3;
+    // The few arrows of a figure take the room of the empty lanes.
+    constexpr double kLeastInFigure = 0.2;
     constexpr double kMostFair = 0.52;
     constexpr double kMostForLanes = 0.6;
     const double glyph = layout.sizes.glyph;
@@ -197,8 +201,9 @@ double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLay
     const auto widthAt = [&](double step, double share) {
         return std::max(least, std::min((static_cast<double>(lanes) * step + 1) * glyph, share * room));
     };
-    const double fair = std::clamp(room - (isRecording ? 1 : kAtEase) * logs.ample, widthAt(kTightLane, kLeastFair),
-                                   widthAt(kTightLane, kMostFair));
+    const double fair =
+        std::clamp(room - (frame.options.isRecording ? 1 : kAtEase) * logs.ample,
+                   widthAt(kTightLane, isFigure(frame) ? kLeastInFigure : kLeastFair), widthAt(kTightLane, kMostFair));
     const double wanted = std::clamp(room - logs.ample, fair, widthAt(kAmpleLane, kMostForLanes));
     // Logs that are folded anyway gain little from narrow lanes.
     const bool canBeWhole = room - logs.least >= least;
@@ -229,12 +234,10 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
                                  room - widths.least - kLeastLanes * layout.sizes.glyph);
     // A narrow figure has the box of a client in the place of its lanes.
     constexpr double kClientBox = 7.5;
-    const double box = frame.arrows && !frame.options.presentation && requestToShow(frame)
-                           ? std::min(kClientBox * rows.logs.texts.least, room - widths.least)
-                           : 0;
+    const double box =
+        isFigure(frame) && requestToShow(frame) ? std::min(kClientBox * rows.logs.texts.least, room - widths.least) : 0;
     const double lanes =
-        logs.isBoard() ? kRowsMargin
-                       : std::max(box, lanesWidth(room - needed, widths, count, layout, frame.options.isRecording));
+        logs.isBoard() ? kRowsMargin : std::max(box, lanesWidth(room - needed, widths, count, layout, frame));
     // Values that are only welcome move no disc. They make the cells narrow only if the user asks for them.
     const bool isAsked = frame.selected && frame.selected->subject == Subject::server;
     const double atEase = std::max(widths.least, isAsked ? 0 : kAtEase * widths.ample);
