@@ -30982,10 +30982,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 gelingt.</translation>
     </message>
     <message>
-        <source>%1 changes nothing, because %2 is %3 by then.</source>
-        <translation>%1 ändert nichts, weil %2 dann schon %3 ist.</translation>
-    </message>
-    <message>
         <source>The order of the log decides between commands</source>
         <translation>Die Reihenfolge im Log entscheidet zwischen Befehlen</translation>
     </message>
@@ -31525,6 +31521,66 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A leader that restarts is only a follower</source>
         <translation>Ein Leader ist nach dem Neustart nur Follower</translation>
+    </message>
+    <message>
+        <source>%1 has the same command as entry %2, and still appends it as entry %3.</source>
+        <translation>%1 hat denselben Befehl schon als Eintrag %2 und hängt ihn trotzdem als Eintrag %3 an.</translation>
+    </message>
+    <message>
+        <source>%1 fails, because %2 is %3 by then.</source>
+        <translation>%1 schlägt fehl, weil %2 dann schon %3 ist.</translation>
+    </message>
+    <message>
+        <source>What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.</source>
+        <translation>Die früher gespeicherten Einträge von %2 zählen weiter für die Mehrheit, obwohl %1 %2 nicht mehr erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 is committed twice.</source>
+        <translation>%1 ist zweimal committet.</translation>
+    </message>
+    <message>
+        <source>%1 loses its links to %2.</source>
+        <translation>%1 verliert die Verbindungen zu %2.</translation>
+    </message>
+    <message>
+        <source>%1 hears from the leader %2, and goes from term %3 straight to term %4.</source>
+        <translation>%1 hört vom Leader %2 und springt von Term %3 direkt zu Term %4.</translation>
+    </message>
+    <message>
+        <source>%1 hears from the leader %2, and follows it in term %4.</source>
+        <translation>%1 hört vom Leader %2 und folgt ihm in Term %4.</translation>
+    </message>
+    <message>
+        <source>%1 reaches a majority again.</source>
+        <translation>%1 erreicht wieder eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>A majority is left, and can still elect a leader.</source>
+        <translation>Eine Mehrheit bleibt übrig und kann weiter einen Leader wählen.</translation>
+    </message>
+    <message>
+        <source>%1 hears of a higher term, and steps down.</source>
+        <translation>%1 erfährt von einem höheren Term und tritt zurück.</translation>
+    </message>
+    <message>
+        <source>Now no side has a majority, so nobody can be elected.</source>
+        <translation>Jetzt hat keine Seite eine Mehrheit, also kann niemand gewählt werden.</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2, and so gets too few votes.</source>
+        <translation>%1 hat %2 nicht und bekommt deshalb zu wenige Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 compete for votes in term %2.</source>
+        <translation>%1 werben in Term %2 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>One leader follows another.</source>
+        <translation>Ein Leader folgt auf den anderen.</translation>
+    </message>
+    <message>
+        <source>No side has a majority</source>
+        <translation>Keine Seite hat eine Mehrheit</translation>
     </message>
 </context>
 </TS>

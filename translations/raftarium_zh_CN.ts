@@ -30950,10 +30950,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 成功。</translation>
     </message>
     <message>
-        <source>%1 changes nothing, because %2 is %3 by then.</source>
-        <translation>%1 不改变任何东西，因为那时 %2 已经是 %3。</translation>
-    </message>
-    <message>
         <source>The order of the log decides between commands</source>
         <translation>日志中的顺序决定命令的先后</translation>
     </message>
@@ -31493,6 +31489,66 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A leader that restarts is only a follower</source>
         <translation>重启后的领导者只是跟随者</translation>
+    </message>
+    <message>
+        <source>%1 has the same command as entry %2, and still appends it as entry %3.</source>
+        <translation>%1 的条目 %2 已是同一条命令，但仍把它追加为条目 %3。</translation>
+    </message>
+    <message>
+        <source>%1 fails, because %2 is %3 by then.</source>
+        <translation>%1 失败，因为那时 %2 已是 %3。</translation>
+    </message>
+    <message>
+        <source>What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.</source>
+        <translation>虽然 %1 已联系不到 %2，%2 先前存储的内容仍计入多数派。</translation>
+    </message>
+    <message>
+        <source>%1 is committed twice.</source>
+        <translation>%1 被提交了两次。</translation>
+    </message>
+    <message>
+        <source>%1 loses its links to %2.</source>
+        <translation>%1 与 %2 之间的链路断开。</translation>
+    </message>
+    <message>
+        <source>%1 hears from the leader %2, and goes from term %3 straight to term %4.</source>
+        <translation>%1 收到领导者 %2 的消息，从任期 %3 直接进入任期 %4。</translation>
+    </message>
+    <message>
+        <source>%1 hears from the leader %2, and follows it in term %4.</source>
+        <translation>%1 收到领导者 %2 的消息，在任期 %4 跟随它。</translation>
+    </message>
+    <message>
+        <source>%1 reaches a majority again.</source>
+        <translation>%1 又能联系到多数派了。</translation>
+    </message>
+    <message>
+        <source>A majority is left, and can still elect a leader.</source>
+        <translation>剩下的仍是多数派，还能选举领导者。</translation>
+    </message>
+    <message>
+        <source>%1 hears of a higher term, and steps down.</source>
+        <translation>%1 得知更高的任期，于是退位。</translation>
+    </message>
+    <message>
+        <source>Now no side has a majority, so nobody can be elected.</source>
+        <translation>现在哪一侧都没有多数派，因此无人能当选。</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2, and so gets too few votes.</source>
+        <translation>%1 缺少 %2，因此得票不够。</translation>
+    </message>
+    <message>
+        <source>%1 compete for votes in term %2.</source>
+        <translation>%1 在任期 %2 争夺选票。</translation>
+    </message>
+    <message>
+        <source>One leader follows another.</source>
+        <translation>领导者不断更替。</translation>
+    </message>
+    <message>
+        <source>No side has a majority</source>
+        <translation>哪一侧都没有多数派</translation>
     </message>
 </context>
 </TS>

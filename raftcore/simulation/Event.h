@@ -219,6 +219,15 @@ struct Event {
     std::vector<Request> requests;
     /// As in `LiveDetails`.
     CompactString remark;
+
+    /// Null if the event does not have it.
+    [[nodiscard]] const Because* reason(Reason wanted) const {
+        for (const Because& each : reasons) {
+            if (each.reason == wanted)
+                return &each;
+        }
+        return nullptr;
+    }
 };
 
 } // namespace raft

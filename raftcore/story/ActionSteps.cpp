@@ -214,8 +214,7 @@ private:
 
     [[nodiscard]] bool tellOfLinks() const {
         if (const auto* cut = action_.as<action::Cut>())
-            return say({cut->oneWay ? kIsCutOneWay : QT_TRANSLATE_NOOP("text", "The link between %1 and %2 is cut."),
-                        {nameOf(cut->from), nameOf(cut->to)}},
+            return say({cut->oneWay ? kIsCutOneWay : kLinkIsCut, {nameOf(cut->from), nameOf(cut->to)}},
                        {cut->from, cut->to});
         if (const auto* heal = action_.as<action::Heal>())
             return say({heal->oneWay ? QT_TRANSLATE_NOOP("text", "The link from %1 to %2 is healed.")

@@ -206,6 +206,20 @@ void Commands::noteDeletions(const Telling& telling, Index from) {
 /// A client gives each attempt its session's numbers.
 static bool isSameOrder(const Command& one, const Command& other) { return one.text() == other.text(); }
 
+/// Says that the leader's last command before this one is the same. Empty if it is not.
+static Text twinText(const Telling& telling, const IndexedEntry& command) {
+    const Log& log = telling.state().persistent.log;
+    Index index = command.index - 1;
+    while (log.has(index) && log.at(index).command() == nullptr && log.at(index).configuration() == nullptr)
+        --index;
+    const Command& words = *command.entry.command();
+    if (!log.has(index) || !isCommandEntry(log.at(index)) || !words.isNamed() || words.kind == CommandKind::get ||
+        !isSameOrder(*log.at(index).command(), words))
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "%1 has the same command as entry %2, and still appends it as entry %3."),
+            {telling.name(), number(index), number(command.index)}};
+}
+
 void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, Open& open) {
     constexpr std::size_t kNamedOfLoad = 3;
     const Cluster& cluster = telling.cluster;
@@ -238,6 +252,8 @@ void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, 
         addSentences(text, {open.awaited.empty() ? QT_TRANSLATE_NOOP("text", "%1 cannot commit that.") : kCopiesOnlyTo,
                             {telling.name(), serverNames(open.awaited, cluster)}});
         addSentences(text, shortfall);
+    } else if (isByHand) {
+        addSentences(text, twinText(telling, command));
     }
     telling.tell(isStuck ? StoryKind::stuck : StoryKind::command, std::move(text), {id}, {command});
 }
@@ -361,6 +377,13 @@ void Commands::commit(const Telling& telling) {
         tellLost(telling, replaced, true);
 }
 
+static bool hasTwins(const std::vector<IndexedEntry>& commands) {
+    const auto areTwins = [](const IndexedEntry& a, const IndexedEntry& b) {
+        return a.entry.command()->isNamed() && isSameOrder(*a.entry.command(), *b.entry.command());
+    };
+    return std::adjacent_find(commands.begin(), commands.end(), areTwins) != commands.end();
+}
+
 /// Says whether each compare-and-set among these committed commands finds what it expects. Empty if that is not known.
 static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>& commands) {
     constexpr Index kLongestReplay = 100;
@@ -380,11 +403,14 @@ static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>
         const std::string* value = store.find(command->key);
         if (isSwap(entry) && value && !store.knows(*command) &&
             std::count(commands.begin(), commands.end(), entry) > 0) {
-            const std::vector<std::string> words{commandNames({entry}), shortened(printable(command->key), 24),
+            // Two commands with the same words would be taken for one.
+            const IndexedEntry named = hasTwins(commands) ? IndexedEntry{index} : entry;
+            const std::vector<std::string> words{commandNames({named}, Place::atBeginning),
+                                                 shortened(printable(command->key), 24),
                                                  shortened(printable(*value), 24)};
             addSentences(text, {*value == command->expected.text()
                                     ? QT_TRANSLATE_NOOP("text", "%1 succeeds.")
-                                    : QT_TRANSLATE_NOOP("text", "%1 changes nothing, because %2 is %3 by then."),
+                                    : QT_TRANSLATE_NOOP("text", "%1 fails, because %2 is %3 by then."),
                                 words});
         }
         store.apply(*command, index);
@@ -451,6 +477,27 @@ static Text roleOfSlowLinks(const Telling& telling) {
     return {kWithoutWaiting, {serverNames(slow, telling.cluster)}};
 }
 
+/// Says whose copies the commit of this event has needed, although the leader no longer reaches them.
+static Text roleOfAbsentCopies(const Telling& telling) {
+    if (!telling.host || !leads(*telling.host) || !isPredictable(telling.cluster))
+        return {};
+    const ServerState& state = telling.state();
+    const ServerSet reached = reachOf(telling.cluster, state.id, MessageKind::appendEntries);
+    ServerSet absent;
+    for (const ServerId id : state.configuration.allVoters().without(reached)) {
+        const Progress* peer = state.progressOf(id);
+        const Host* host = telling.cluster.findHost(id);
+        // A full disk does not put a server out of reach.
+        if (peer && peer->matchIndex >= state.commitIndex && host && host->diskState != DiskState::full)
+            absent.insert(id);
+    }
+    if (absent.empty() || state.configuration.isMajority(reached))
+        return {};
+    return {QT_TRANSLATE_NOOP(
+                "text", "What %2 stored earlier still counts for the majority, although %1 no longer reaches %2."),
+            {telling.name(), serverNames(absent, telling.cluster)}};
+}
+
 void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> commands, bool hasOldEntries,
                              Time since) {
     constexpr std::size_t kRemembered = 4;
@@ -463,7 +510,11 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
     named_.erase(named_.begin(), named_.end() - static_cast<std::ptrdiff_t>(std::min(named_.size(), kRemembered)));
     Text text = counted(commands.size(), isAgain ? kCommittedAgain : QT_TRANSLATE_NOOP("text", "%1 is committed."),
                         QT_TRANSLATE_NOOP("text", "%1 are committed."), {commandNames(commands, Place::atBeginning)});
-    if (hasOldEntries && telling.isSound) {
+    const bool areTwins = commands.size() == 2 && hasTwins(commands);
+    if (areTwins)
+
+        text = {QT_TRANSLATE_NOOP("text", "%1 is committed twice."), {commandNames({commands.front()})}};
+    if (hasOldEntries && telling.isSound && !areTwins) {
         addSentences(
             text, QT_TRANSLATE_NOOP(
                       "text", "A majority holds an entry of the leader's own term, and that commits all before it."));
@@ -474,6 +525,7 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
         addSentences(text, ofDisks.empty() ? roleOfSlowLinks(telling) : ofDisks);
     }
     if (telling.isSound) {
+        addSentences(text, roleOfAbsentCopies(telling));
         if (isCommitForgotten_)
             addSentences(text, commitsLearntAgain(telling, commands.front().index));
         addSentences(text, resultsOfSwaps(telling.cluster.committed(), commands));

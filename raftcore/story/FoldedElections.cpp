@@ -130,6 +130,11 @@ Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubje
         }
         StoryStep whole = joined(StepRun(result).subspan(first), step.kind);
         whole.servers = step.servers;
+        // Another server's term need not be the one that the picture of the refusal shows.
+        if (givesWay && isRefusedForItsLog(step) &&
+            (whole.text.source == kHearsOfTerm ||
+             (whole.text.source == kHearsOfTermFrom && whole.text.arguments.back() != step.text.arguments.front())))
+            whole.text.source = kHearsOfHigherTerm;
         result.resize(first);
         result.push_back(std::move(whole));
     }
@@ -142,10 +147,15 @@ static Text textOfVictories(std::span<const Steps::const_iterator> victories) {
     Text text(areMany ? kGoesOnLong : kGoesOn, {number(victories.size())});
     for (const auto each : areMany ? victories.last(1) : victories)
         addSentences(text, shortestTextOf(*each));
+    // The picture shows the second crown.
+    for (const Text& each : victories.back()->text.next) {
+        if (each.source == kStillActsAsLeader)
+            addSentences(text, each);
+    }
     return text;
 }
 
-Steps withTurmoilAsOne(const Steps& steps) {
+Steps withLaterLeadersAsOne(const Steps& steps) {
     constexpr std::size_t kToldWhole = 2;
     // Each new leader repairs logs, and that is no news either.
     const auto isOfElections = [](const StoryStep& each) {
@@ -169,14 +179,7 @@ Steps withTurmoilAsOne(const Steps& steps) {
             continue;
         }
         result.insert(result.end(), first, std::next(victories[kToldWhole - 1]));
-        StoryStep& rest = result.emplace_back(*victories.back());
-        rest.text = textOfVictories(std::span(victories).subspan(kToldWhole));
-        // The old leader's stepping down is part of it.
-        if (const auto after = std::next(victories.back());
-            after != end && after->kind == StoryKind::stepsDown && after->servers.front() != rest.servers.front()) {
-            std::tie(rest.event, rest.time) = std::tie(after->event, after->time);
-            victories.back() = after;
-        }
+        result.emplace_back(*victories.back()).text = textOfVictories(std::span(victories).subspan(kToldWhole));
         result.insert(result.end(), std::next(victories.back()), end);
         first = end;
     }

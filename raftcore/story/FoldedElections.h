@@ -19,6 +19,6 @@ Steps withFailuresAsOne(const Steps& steps, const Cluster& names);
 /// An election takes in the old leader's giving way, and the timeout by hand that began it.
 Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubject);
 /// Where leaders keep deposing each other while nobody acts, the first two are told, and the others in one step.
-Steps withTurmoilAsOne(const Steps& steps);
+Steps withLaterLeadersAsOne(const Steps& steps);
 
 } // namespace raft::story

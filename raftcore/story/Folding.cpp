@@ -26,7 +26,8 @@ constexpr const char* kAreDropped = QT_TRANSLATE_NOOP("text", "The messages from
 // ---- Commands.
 
 bool isArrival(const StoryStep& step) {
-    return step.kind == Kind::command && step.commands.size() == 1 && step.commands.front().index > 0;
+    return step.kind == Kind::command && step.commands.size() == 1 && step.commands.front().index > 0 &&
+           step.text.next.empty();
 }
 
 /// A commit about which there is nothing more to say.
@@ -94,6 +95,37 @@ Steps withWholeCommands(const Steps& steps, const Cluster& names) {
     return result;
 }
 
+/// An entry of an earlier term need not be said to wait if its commit is the next thing that happens.
+Steps withoutShortWaits(const Steps& steps, const IsPinned& isPinned) {
+    Steps result;
+    for (auto step = steps.begin(); step != steps.end(); ++step) {
+        const auto isNews = [](const StoryStep& each) {
+            return each.kind != Kind::caughtUp && each.kind != Kind::repair;
+        };
+        const auto next =
+            step->text.source == kOfEarlierTerm ? std::find_if(std::next(step), steps.end(), isNews) : steps.end();
+        if (next == steps.end() || next->kind != Kind::committed || (isPinned && isPinned(step->event)))
+            result.push_back(*step);
+    }
+    return result;
+}
+
+/// A command also shares a step with a commit that has more to say, or that takes older commands along.
+Steps withArrivalsInCommits(const Steps& steps, const IsPinned& isPinned) {
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+        const StoryStep& last = run.back();
+        return isArrival(last) && last.text.source == kSent && next.kind == Kind::committed &&
+               !tellsSendingAndCommit(next) && next.commands.back() == last.commands.front() &&
+               !(isPinned && isPinned(last.event));
+    };
+    return mergedRuns(steps, continues, [](StepRun run) {
+        StoryStep all = unionOf(run, Kind::committed);
+        all.text = run.front().text;
+        addSentences(all.text, run.back().text);
+        return all;
+    });
+}
+
 /// Moves the step of a command that cannot be committed to the moment at which it has got as far as it can.
 void awaitCopies(Steps& steps, const IsPinned& isPinned) {
     StoryStep* last = nullptr;
@@ -157,11 +189,8 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     for (const StoryStep& step : parts)
         addSentences(all.text, step.text);
     for (const StoryStep& step : run) {
-        if (step.kind != Kind::caughtUp || repaired.size() > 1)
-            continue;
-        Text text = step.text;
-        text.source = text.source == kHasCaughtUp && text.next.empty() && !all.text.empty() ? kCatchesUp : text.source;
-        addSentences(all.text, std::move(text));
+        if (step.kind == Kind::caughtUp && repaired.size() == 1)
+            addSentences(all.text, all.text.empty() ? step.text : afterOtherSentences(step.text));
     }
     if (repaired.size() > 1)
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
@@ -278,6 +307,21 @@ Steps withoutDoubles(const Steps& steps) {
     return mergedRuns(steps, continues, [](StepRun run) { return run.back(); });
 }
 
+/// That a majority is back, if one of these restarts has said so and the last one has not.
+Text majorityBackBefore(StepRun run) {
+    Text text;
+    for (const StoryStep& step : run) {
+        for (const Text& aside : step.text.next) {
+            if (aside.source == kReachesAgain || aside.source == kCanElectAgain)
+                text = &step == &run.back() ? Text() : aside;
+        }
+    }
+    // Its count is that of an earlier moment.
+    if (text.source == kReachesAgain)
+        text.source = kReachesAgainInShort;
+    return text;
+}
+
 /// "S1, S2 and S3 crash.", and what the last of these steps says about the cluster.
 Steps withCrashesAsOne(const Steps& steps, const Cluster& names) {
     const auto continues = [](StepRun run, const StoryStep& next) {
@@ -308,6 +352,7 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names) {
                 asides[i].source != kTimerBeginsAgain && (i > 0 || all.commands.empty()))
                 addSentences(all.text, asides[i]);
         }
+        addSentences(all.text, majorityBackBefore(run));
         return all;
     });
 }
@@ -341,6 +386,40 @@ Steps withLossesAsOne(const Steps& steps, const Cluster& names) {
             addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They carry %1."), {commandNames(all.commands)}});
         else if (!all.commands.empty())
             addSentences(all.text, {QT_TRANSLATE_NOOP("text", "Some carry %1."), {commandNames(all.commands)}});
+        return all;
+    });
+}
+
+/// The server that both steps are about; 0 if there is none.
+ServerId serverOfBoth(const StoryStep& one, const StoryStep& other) {
+    const auto shared =
+        std::find_first_of(one.servers.begin(), one.servers.end(), other.servers.begin(), other.servers.end());
+    return shared == one.servers.end() ? 0 : *shared;
+}
+
+/// "S3 loses its links to S1, S2 and S4.", and what the last of these steps says about the cluster.
+Steps withCutsAsOne(const Steps& steps, const Cluster& names) {
+    const auto continues = [](StepRun run, const StoryStep& next) {
+        if (run.back().text.source != kLinkIsCut || next.text.source != kLinkIsCut ||
+            next.time - run.back().time >= kQuickSuccession)
+            return false;
+        const ServerId hub = serverOfBoth(run.front(), run.size() > 1 ? run[1] : next);
+        return std::count(next.servers.begin(), next.servers.end(), hub) > 0;
+    };
+    return mergedRuns(steps, continues, [&names](StepRun run) {
+        StoryStep all = unionOf(run, Kind::action);
+        const ServerId hub = serverOfBoth(run[0], run[1]);
+        ServerSet others;
+        for (const ServerId id : all.servers)
+            others.insert(id);
+        others.erase(hub);
+        all.text = {QT_TRANSLATE_NOOP("text", "%1 loses its links to %2."),
+                    {names.nameOf(hub), serverNames(others, names)}};
+        // That one follower no longer hears its leader would sound as if the others did.
+        for (const Text& aside : run.back().text.next) {
+            if (aside.source != kNoLongerHears)
+                addSentences(all.text, aside);
+        }
         return all;
     });
 }
@@ -385,13 +464,16 @@ Steps withOneStepPerEvent(const Steps& steps) {
             joined(run, kind == Kind::configuration && run.front().kind == Kind::action ? Kind::action : kind);
         // A change that is refused is the cause of nothing.
         if (run.size() == 2 && isChangeRefusal(run.back().text))
-            all.kind = Kind::detail;
+            all.kind = Kind::configuration;
         // Behind another command's commit, "It was never committed" would be taken for that command. After a deletion,
         // "It gave up" is no news.
         if (run.size() == 2 && ((run.front().kind == Kind::committed && run.back().kind == Kind::lost) ||
                                 (run.front().kind == Kind::overwritten && run.back().kind == Kind::caughtUp))) {
             all.text = run.front().text;
             addSentences(all.text, firstSentenceOf(run.back().text));
+        } else if (run.size() == 2 && run.front().kind == Kind::lost && run.back().kind == Kind::caughtUp) {
+            all.text = firstSentenceOf(run.back().text);
+            addSentences(all.text, run.front().text);
         }
         return all;
     });
@@ -455,12 +537,12 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     markRoutineEndsOfJoint(steps);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);
-    steps = withTurmoilAsOne(steps);
-    steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(steps, end)));
+    steps = withLaterLeadersAsOne(steps);
+    steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutShortWaits(steps, isPinned), end)));
     steps = withLossesAsOne(withCrashesAsOne(withRepairsAsOne(steps, end), end), end);
-    steps = withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(steps)));
+    steps = withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(withCutsAsOne(steps, end))));
     nameShutdowns(steps);
-    return withTimeoutsAsOne(steps, end);
+    return withTimeoutsAsOne(withArrivalsInCommits(steps, isPinned), end);
 }
 
 /// Whether a step ends something, so that it is a better end than a list of who leads and who is stopped.
@@ -473,8 +555,7 @@ static bool isConclusion(const StoryStep& step) {
 Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     const auto isOf = [](Kind kind) { return [kind](const StoryStep& each) { return each.kind == kind; }; };
     // After a step with news of its own, it would only distract.
-    if (steps.empty() || steps.back().kind != Kind::standing || knownLeader(end) == 0 || !isPredictable(end) ||
-        std::any_of(steps.begin(), steps.end(), isOf(Kind::violation)))
+    if (steps.empty() || steps.back().kind != Kind::standing || knownLeader(end) == 0 || !isPredictable(end))
         return {};
     const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
     if (std::any_of(commit, steps.end(), isOf(Kind::leader)))

@@ -25,6 +25,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end);
 
 /// What the faults of a folded story have not done. That is often its point, and no step can tell it. May be empty.
+/// Only for a run that has kept every safety property.
 Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end);
 
 } // namespace raft

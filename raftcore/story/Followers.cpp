@@ -83,6 +83,7 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
     }
     followRead(telling);
     followRestart(telling);
+    followReturn(telling);
     if (leads(*telling.host))
         return observeLeader(telling);
     const Index firstDeleted = telling.cluster.justDeleted().first;
@@ -130,20 +131,49 @@ void Followers::followRestart(const Telling& telling) {
     constexpr Index kMostNamed = 5;
     const Cluster& cluster = telling.cluster;
     const ServerState& state = telling.state();
-    if (telling.event.action && telling.event.action->is<action::Restart>() && knownLeader(cluster) != 0 &&
-        telling.isSound && state.persistent.log.hash() == cluster.committed().hash() &&
+    Index& applied = pasts_[state.id].applied;
+    const bool isRestart = telling.event.action && telling.event.action->is<action::Restart>();
+    if (isRestart && knownLeader(cluster) != 0 && telling.isSound && applied > 0 &&
+        applied == state.persistent.log.lastIndex() && state.persistent.log.hash() == cluster.committed().hash() &&
         !std::exchange(isRestartFollowed_, true))
         restarted_ = state.id;
+    const Index before = std::exchange(applied, std::max(applied, state.lastApplied));
     if (state.id != restarted_ || telling.sender() == 0 || state.commitIndex == 0)
         return;
     restarted_ = 0;
     const std::vector<IndexedEntry> commands =
-        state.commitIndex == state.persistent.log.lastIndex() && state.commitIndex <= kMostNamed
+        state.commitIndex == state.persistent.log.lastIndex() && state.commitIndex <= std::min(before, kMostNamed)
             ? commandsFrom(state.persistent.log, 1)
             : std::vector<IndexedEntry>();
     if (!commands.empty() && !repairOf(state.id).isBehind && !telling.reason(Reason::entriesAppended))
         telling.tellOfHost(StoryKind::detail, kLearnsCommits,
                            {cluster.nameOf(telling.sender()), commandNames(commands)});
+}
+
+/// A server that has only missed elections has no entries to catch up on, but its term changes.
+void Followers::followReturn(const Telling& telling) {
+    const ServerState& state = telling.state();
+    const Term term = state.persistent.currentTerm;
+    Term& returnedIn = pasts_[state.id].returnedIn;
+    const ServerId leader = knownLeader(telling.cluster);
+    if (telling.event.action && telling.event.action->is<action::Restart>() && telling.isSound) {
+        returnedIn = term;
+        // What it lacks need not be committed yet.
+        if (leader != 0 && !endAlike(state.persistent.log, telling.cluster.server(leader).persistent.log))
+            markBehind(*telling.host);
+    }
+    if (returnedIn == 0 || returnedIn == term)
+        return;
+    const Term before = std::exchange(returnedIn, 0);
+    if (leader == 0 || telling.sender() != leader || state.leader != leader || !telling.isSound ||
+        repairOf(state.id).isBehind || !endAlike(state.persistent.log, telling.cluster.server(leader).persistent.log))
+        return;
+    telling.tellOfHost(
+        StoryKind::caughtUp,
+        term > before + 1
+            ? QT_TRANSLATE_NOOP("text", "%1 hears from the leader %2, and goes from term %3 straight to term %4.")
+            : QT_TRANSLATE_NOOP("text", "%1 hears from the leader %2, and follows it in term %4."),
+        {telling.cluster.nameOf(leader), number(before), number(term)});
 }
 
 /// `names` are those of the leader and the follower.

@@ -25,17 +25,26 @@ private:
         bool hasSnapshot = false;
         std::size_t installed = 0;
     };
+    /// What is known of a server beyond its crashes.
+    struct Past {
+        /// The last index that it has ever applied.
+        Index applied = 0;
+        /// The term with which it has restarted, as long as it is in that term; otherwise 0.
+        Term returnedIn = 0;
+    };
 
     [[nodiscard]] Repair& repairOf(ServerId id);
     void markBehind(const Host& host);
     void compareWith(const Cluster& cluster, ServerId leader, bool onlyUnreached);
     void followRestart(const Telling& telling);
+    void followReturn(const Telling& telling);
     void followRead(const Telling& telling);
     void observeLeader(const Telling& telling);
     void checkCaughtUp(const Telling& telling);
 
     /// By the server's number.
     std::vector<Repair> repairs_;
+    std::map<ServerId, Past> pasts_;
     /// The last term in which the search for a shared entry was told.
     Term repairTerm_ = 0;
     std::size_t snapshots_ = 0;

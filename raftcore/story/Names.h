@@ -24,6 +24,7 @@ inline constexpr const char* kGaveUp = QT_TRANSLATE_NOOP("text", "%1 gave up %2.
 inline constexpr const char* kIsPaused = QT_TRANSLATE_NOOP("text", "%1 is paused.");
 inline constexpr const char* kTimerRunsOut = QT_TRANSLATE_NOOP("text", "The election timer of %1 runs out.");
 inline constexpr const char* kIsDropped = QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is dropped.");
+inline constexpr const char* kLinkIsCut = QT_TRANSLATE_NOOP("text", "The link between %1 and %2 is cut.");
 inline constexpr const char* kIsCutOneWay = QT_TRANSLATE_NOOP("text", "Messages from %1 no longer get to %2.");
 inline constexpr const char* kNewVoters = QT_TRANSLATE_NOOP("text", "The voters are to be %1.");
 inline constexpr const char* kReplacesVoter = QT_TRANSLATE_NOOP("text", "%1 is to replace %2 as a voter.");
@@ -35,6 +36,11 @@ inline constexpr const char* kHearsNoLeader =
     QT_TRANSLATE_NOOP("text", "%1 hears from no leader, and asks for votes in term %2.");
 inline constexpr const char* kReachesAgain =
     QT_TRANSLATE_NOOP("text", "%1 reaches a majority again: %2 of %3 servers.");
+inline constexpr const char* kReachesAgainInShort = QT_TRANSLATE_NOOP("text", "%1 reaches a majority again.");
+inline constexpr const char* kCanStillElect =
+    QT_TRANSLATE_NOOP("text", "A majority is left, and can still elect a leader.");
+inline constexpr const char* kHearsOfHigherTerm =
+    QT_TRANSLATE_NOOP("text", "%1 hears of a higher term, and steps down.");
 inline constexpr const char* kCanElectAgain = QT_TRANSLATE_NOOP("text", "A majority can elect a leader again.");
 inline constexpr const char* kHasCaughtUp = QT_TRANSLATE_NOOP("text", "%1 has caught up: it got %2.");
 inline constexpr const char* kCopiesOnlyTo =

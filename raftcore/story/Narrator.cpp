@@ -46,6 +46,7 @@ Narrator::Narrator(const Cluster& start)
     , followers_(start)
     , members_(start)
     , prospect_(prospectOf(start))
+    , isReplaceable_(prospect_ == Prospect::leaderLacksMajority && explaining::mayElect(start))
     , first_(start.eventCount()) {}
 
 bool Narrator::hasViolation(const Safety& safety) const {
@@ -139,6 +140,7 @@ void Narrator::observe(const Event& event, const Cluster& after, const Safety& s
     std::stable_sort(steps.begin() + static_cast<std::ptrdiff_t>(before), steps.end(),
                      [](const StoryStep& a, const StoryStep& b) { return turnOf(a) < turnOf(b); });
     prospect_ = prospectOf(after);
+    isReplaceable_ = prospect_ == Prospect::leaderLacksMajority && explaining::mayElect(after);
     // What was counted has happened before these steps.
     const auto isTurn = [](const StoryStep& each) {
         return !each.isMinor && each.kind != StoryKind::snapshot && each.kind != StoryKind::detail;
@@ -162,7 +164,7 @@ static Text uncountedText(const Cluster& cluster) {
 }
 
 /// The attempts of a server that was cut off are told once, so this says where they have led.
-static Text higherTermText(const Cluster& cluster) {
+static Text termAtHealingText(const Cluster& cluster) {
     const ServerId leader = knownLeader(cluster);
     if (leader == 0 || !isPredictable(cluster))
         return {};
@@ -193,6 +195,18 @@ static Text deafFollowerText(const Telling& telling) {
     return {kNoLongerHears, {cluster.nameOf(follower)}};
 }
 
+/// What a fault or a restart means if the cluster stays in the trouble that it was in.
+static Text lastingTroubleText(const Cluster& cluster, Prospect prospect, bool isFault, bool wasReplaceable) {
+    if (prospect == Prospect::electionPossible)
+        return isFault && cluster.leader() == 0 ? kCanStillElect : Text();
+    if (prospect == Prospect::leaderLacksMajority && explaining::mayElect(cluster) != wasReplaceable)
+        return wasReplaceable ? QT_TRANSLATE_NOOP("text", "Now no side has a majority, so nobody can be elected.")
+                              : kCanElectAgain;
+    const bool isStuck =
+        prospect == Prospect::electionImpossible || (prospect == Prospect::leaderLacksMajority && !wasReplaceable);
+    return isStuck ? prospectText(cluster, prospect, prospect) : Text();
+}
+
 void Narrator::observeAction(const Telling& telling) {
     tellAction(telling);
     StoryStep* step = telling.actionStep();
@@ -203,7 +217,7 @@ void Narrator::observeAction(const Telling& telling) {
     if (isFault || (marks & (mark::kStart | mark::kHeal)) != 0)
         elections_.forgetFailures();
     if ((marks & mark::kHeal) != 0)
-        addSentences(step->text, higherTermText(telling.cluster));
+        addSentences(step->text, termAtHealingText(telling.cluster));
     const Prospect now = prospectOf(telling.cluster);
     const bool isHarmless = isFault && !step->isMinor && now == Prospect::leaderHasMajority;
     // A timeout or a change of members has steps of its own for that.
@@ -215,19 +229,19 @@ void Narrator::observeAction(const Telling& telling) {
         telling.cluster.timing().electionTimers == TimerMode::automatic && step->text.next.empty())
         addSentences(step->text, kTimerBeginsAgain);
     const auto* stop = telling.event.action->as<action::Stop>();
-    const bool stopsLast = stop && std::none_of(telling.cluster.hosts().begin(), telling.cluster.hosts().end(),
-                                                std::mem_fn(&Host::isActive));
     if (stop && isHarmless &&
         !telling.cluster.server(telling.cluster.leader()).configuration.members().contains(stop->server)) {
         if (step->text.source == kCrashes)
             step->text.source = kIsShutDown;
         addSentences(step->text, {QT_TRANSLATE_NOOP("text", "%1 is not a member, so the cluster does not miss it."),
                                   {telling.cluster.nameOf(stop->server)}});
-    } else if (changesLinks && (now != prospect_ || isHarmless || stopsLast) && now != Prospect::unknown) {
+    } else if (changesLinks && (now != prospect_ || isHarmless) && now != Prospect::unknown) {
         addSentences(step->text, prospectText(telling.cluster, now, prospect_));
         addSentences(step->text, uncountedText(telling.cluster));
         addSentences(step->text, isHarmless ? deafFollowerText(telling) : Text());
         step->isMinor = false;
+    } else if (changesLinks && !step->isMinor) {
+        addSentences(step->text, lastingTroubleText(telling.cluster, now, isFault, isReplaceable_));
     }
 }
 

@@ -44,6 +44,8 @@ private:
     story::Details details_;
     /// Its value before the next action, as of the last step.
     story::Prospect prospect_;
+    /// The same for whether others could replace a leader that lacks a majority.
+    bool isReplaceable_;
     std::vector<Defect> mistakes_;
     /// The number of events before it began, how many violations it has dealt with, and their properties.
     EventIndex first_;

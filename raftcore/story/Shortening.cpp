@@ -60,8 +60,7 @@ static int importanceOf(const StoryStep& step) {
         says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);
     // Such a rule is at work only because somebody has set it up.
-    if (step.kind == Kind::detail && step.text.source != kOldLeaderRefused &&
-        std::none_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
+    if (step.kind == Kind::detail && step.text.source != kOldLeaderRefused)
         return importanceOf(Kind::read);
     // A commit with more to say ends what an earlier step has left open.
     if (step.kind == Kind::committed && !step.text.next.empty())
@@ -76,6 +75,8 @@ static int importanceOf(const StoryStep& step) {
     // It is told only if the leader has to go back more than once, and somebody has arranged for that.
     if (step.kind == Kind::repair)
         return importanceOf(Kind::read);
+    if (std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
+        return importanceOf(Kind::command);
     if (step.text.source == kIsShutDown)
         return importanceOf(Kind::committed);
     const bool beginsJoint = step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort;

@@ -88,9 +88,9 @@ Prospect prospectOf(const Cluster& cluster) {
     return mayCommitNewEntries(cluster, leader) ? Prospect::unknown : Prospect::leaderLacksMajority;
 }
 
-static Text powerlessText(const Cluster& cluster, ServerId leader) {
+/// `isFinal` says that it cannot commit the entries that it has, either.
+static Text powerlessText(const Cluster& cluster, ServerId leader, bool isFinal) {
     const Configuration& members = cluster.server(leader).configuration;
-    const bool isFinal = !mayCommitAnything(cluster, leader);
     if (!members.outgoing.empty()) {
         Text text(isFinal ? QT_TRANSLATE_NOOP("text", "%1 still leads, but cannot commit.")
                           : QT_TRANSLATE_NOOP("text", "%1 still leads, but cannot commit new commands."),
@@ -117,7 +117,7 @@ static Text powerlessText(const Cluster& cluster, ServerId leader) {
 Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     const ServerId leader = cluster.leader();
     if (now == Prospect::leaderLacksMajority)
-        return powerlessText(cluster, leader);
+        return powerlessText(cluster, leader, !mayCommitAnything(cluster, leader));
     if (now == Prospect::electionImpossible)
         return explaining::noElectionText(cluster);
     if (now == Prospect::electionPossible && before == Prospect::electionImpossible)
@@ -180,7 +180,12 @@ Text standingOf(const Cluster& cluster) {
         text = prospect == Prospect::electionPossible && cluster.timing().electionTimers == TimerMode::automatic
                    ? QT_TRANSLATE_NOOP("text", "Nobody leads, and the election timers run down.")
                    : QT_TRANSLATE_NOOP("text", "Nobody leads.");
-    if (prospect == Prospect::leaderLacksMajority || prospect == Prospect::electionImpossible)
+    // A plain "cannot commit" would seem to deny the commits that the picture shows.
+    if (prospect == Prospect::leaderLacksMajority)
+        addSentences(text,
+                     powerlessText(cluster, leader,
+                                   cluster.server(leader).commitIndex == 0 && !mayCommitAnything(cluster, leader)));
+    else if (prospect == Prospect::electionImpossible)
         addSentences(text, prospectText(cluster, prospect, prospect));
     const auto add = [&](const ServerSet& servers, const char* one, const char* several) {
         if (!servers.empty())

@@ -25,7 +25,7 @@ bool leavesNoTrace(const StoryStep& step) { return step.kind == Kind::detail && 
 
 /// Leaves out the names of the voters, which the picture shows.
 static void shortenVictory(Text& text) {
-    if (isVictory(text) || text.source == kWinsAfterFailure || text.source == kWinsAfterFailures)
+    if (isVictory(text))
         text.source = kWins;
 }
 
@@ -40,7 +40,7 @@ Text briefTextOf(const StoryStep& step) {
     const bool isOfSeveral = text.source == kSeveralCrash;
     std::erase_if(
         text.next, [isOfSeveral, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
-            return (each.source == kKeepsMajority && !isOfSeveral) ||
+            return ((each.source == kKeepsMajority || each.source == kCanStillElect) && !isOfSeveral) ||
                    (isLong && (each.source == kNotHeld || each.source == kReachesOnly || each.source == kLacks));
         });
     if (text.source == kBeginsJoint)
@@ -86,7 +86,8 @@ StoryStep forVideo(StoryStep step) {
 
 Text sendingOf(const StoryStep& step) {
     const bool isCopied = !step.text.next.empty() && step.text.next.front().source == kCopiesOnlyTo;
-    const bool isLater = step.text.source == kSent && (step.commands.size() > 1 || isCopied);
+    const bool isLater =
+        step.text.source == kSent && (step.commands.size() > 1 || isCopied || step.kind == Kind::committed);
     return tellsSendingAndCommit(step) || isLater ? Text(kSent, step.text.arguments) : Text();
 }
 
@@ -103,18 +104,33 @@ Text majorityOf(const StoryStep& step, const Cluster& then) {
 
 Text stepDownOf(const StoryStep& step) {
     const bool beginsSo = step.text.source == kHearsOfTerm || step.text.source == kHearsOfTermFrom ||
-                          step.text.source == kHearsOfTermLate || step.text.source == kLosesQuorum;
+                          step.text.source == kHearsOfTermLate || step.text.source == kHearsOfHigherTerm ||
+                          step.text.source == kLosesQuorum;
     return beginsSo && !step.text.next.empty() ? firstSentenceOf(step.text) : Text();
+}
+
+static Text shortRefusalOf(const StoryStep& step) {
+    Text text = stepDownOf(step);
+    for (const Text& each : step.text.next) {
+        if (each.source == kLacks)
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so gets too few votes."), each.arguments});
+    }
+    return text;
 }
 
 Text shortestTextOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
     // A leader that has removed itself steps down with the commit.
     if (step.kind == Kind::lost || text.source == kAsksThroughLog || text.source == kLosesQuorum ||
-        text.source == kChangeCommitted || text.source == kGoesOn || text.source == kGoesOnLong)
+        text.source == kChangeCommitted || text.source == kGoesOn || text.source == kGoesOnLong ||
+        std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
         return commitOf(step);
+    if (step.kind == Kind::committed && text.source == kSent)
+        return step.text.next.front();
+    if (isRefusedForItsLog(step))
+        return shortRefusalOf(step);
     if (text.source == kBeginsJoint || text.source == kBeginsJointInShort)
         return {QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration of the old and the new voters."),
                 text.arguments};
@@ -129,8 +145,9 @@ Text shortestTextOf(const StoryStep& step) {
         // The victory can follow a timeout by hand, or the old leader's stepping down.
         shortenVictory(text);
         const std::vector<Text> later = briefTextOf(step).next;
-        const auto victory =
-            std::find_if(later.begin(), later.end(), [](const Text& each) { return each.source == kWins; });
+        const auto victory = std::find_if(later.begin(), later.end(), [](const Text& each) {
+            return each.source == kWins || each.source == kWinsAfterFailure || each.source == kWinsAfterFailures;
+        });
         return victory == later.end() ? text : *victory;
     }
     // A crown must not vanish without a word.
@@ -147,8 +164,7 @@ Text shortestTextOf(const StoryStep& step) {
     return text;
 }
 
-Text textAfterMention(const StoryStep& next) {
-    Text text = briefTextOf(next);
+Text afterOtherSentences(Text text) {
     // After "S4 restarts", it would seem to have come back with them.
     if (text.source == kHasCaughtUp && text.next.empty())
         text.source = kCatchesUp;
@@ -156,7 +172,7 @@ Text textAfterMention(const StoryStep& next) {
 }
 
 static bool bringsMajorityBack(const Text& text) {
-    return text.source == kReachesAgain || text.source == kCanElectAgain;
+    return text.source == kReachesAgain || text.source == kReachesAgainInShort || text.source == kCanElectAgain;
 }
 
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {

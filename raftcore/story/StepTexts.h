@@ -38,7 +38,7 @@ Text shortestTextOf(const StoryStep& step);
 /// What is said of a step that has no picture of its own, and begins the text of `next`. If further steps come
 /// between, what it says about the cluster may no longer hold.
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone);
-/// What `next` itself says then.
-Text textAfterMention(const StoryStep& next);
+/// A step's text as it has to be if it does not come first.
+Text afterOtherSentences(Text text);
 
 } // namespace raft

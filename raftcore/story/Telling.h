@@ -42,14 +42,7 @@ struct Telling {
             steps.erase(steps.begin() + (step - steps.data()));
     }
 
-    /// Null if the event does not have it.
-    [[nodiscard]] const Because* reason(Reason wanted) const {
-        for (const Because& each : event.reasons) {
-            if (each.reason == wanted)
-                return &each;
-        }
-        return nullptr;
-    }
+    [[nodiscard]] const Because* reason(Reason wanted) const { return event.reason(wanted); }
     [[nodiscard]] const ServerState& state() const { return host->server.state(); }
     [[nodiscard]] std::string name() const { return cluster.nameOf(host->id()); }
     /// Whose message has arrived; 0 if none has.

@@ -7,6 +7,7 @@
 #include "raftcore/story/Shortening.h"
 #include "raftcore/story/StepTexts.h"
 #include "raftcore/story/StoryBook.h"
+#include "raftcore/trace/Trace.h"
 #include "widgets/export/MentionedSteps.h"
 #include "widgets/scene/frame/Highlights.h"
 #include "widgets/text/Catalogue.h"
@@ -248,7 +249,8 @@ raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProg
         if (!progress(0))
             return cancelled();
         raft::endOnStanding(story, end);
-        const raft::Text lasted = raft::whatHasLasted(story, end);
+        const raft::Text lasted =
+            raft::brokenIn(timeline, branch.id, to).empty() ? raft::whatHasLasted(story, end) : raft::Text();
         addStory(source, branch.id, std::move(story), use, steps);
         conclude(steps, pictureWords().say(lasted));
         if (steps.empty() && branch.id == shown)

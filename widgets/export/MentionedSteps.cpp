@@ -105,8 +105,9 @@ private:
         // A figure that opens on a leader's crash shows no crown.
         if (const raft::StoryStep& first = story_.front();
             !std::exchange(hasPicture_, true) && use_ == StepsFor::figure && first.kind == Kind::leader &&
-            &first != &step && step.text.source == raft::story::kCrashes &&
-            step.servers.front() == first.servers.front() && !source_.tickAt(listing(first).moment))
+            &first != &step &&
+            (step.text.source == raft::story::kCrashes || step.text.source == raft::story::kSeveralCrash) &&
+            std::ranges::count(step.servers, first.servers.front()) > 0 && !source_.tickAt(listing(first).moment))
             missing_.insert(missing_.begin(), &first);
         Missing named = worthNaming(missing_, step);
         // An author's text may replace what was said of the way there, but an action is added unless it has that.
@@ -139,7 +140,7 @@ private:
             listing(step).text = raft::sideBySide(pictureWords().say(text), listing(step).text);
             return;
         }
-        raft::addSentences(text, raft::textAfterMention(step));
+        raft::addSentences(text, raft::afterOtherSentences(raft::briefTextOf(step)));
         listing(step).text = raft::sideBySide(said, wordsOf(text, step, source_.timeline().history(branch_)));
     }
 

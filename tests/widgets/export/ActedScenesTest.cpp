@@ -1,42 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/widgets/export/ActedScenes.h"
 #include "tests/Sizes.h"
 #include "tests/widgets/export/RandomScene.h"
-#include "tests/widgets/export/StepsOfExports.h"
 #include "widgets/scene/frame/Details.h"
 #include "widgets/scene/stage/ClientGlyph.h"
 
 // What exports say and draw must be true of the run, whatever its author has done.
 
 namespace raftarium {
-
-class ActedScenes : public StepsOfExports {
-protected:
-    /// S3 leads from 184 ms on.
-    void act(const std::string& actions, int events, int servers = 3, const std::string& options = "{}") {
-        open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"seed": 0, "servers": )" +
-                                std::to_string(servers) + R"(, "options": )" + options + R"(}, "actions": [)" +
-                                actions + R"(], "ends": {"main": )" + std::to_string(events) + "}}")
-                 .value());
-    }
-    static std::string write(int time, const std::string& command) {
-        return R"({"do": "submit", "server": "leader", "at": )" + std::to_string(time) + R"(, "command": ")" + command +
-               "\"}";
-    }
-    void actDeafLeader() {
-        act(R"({"at": 300, "do": "block", "message": "AppendEntriesReply", "to": 3}, )" + write(400, "x=1"), 70);
-    }
-    void actRestartedVoter() {
-        act(R"({"at": 173.026, "do": "timeout", "server": 1}, {"at": 177.8, "do": "stop", "server": 2},
-               {"do": "restart", "server": 2})",
-            30);
-    }
-    [[nodiscard]] const raft::BranchHistory& history() const { return source_->timeline().history(); }
-    /// What a frame of the video draws.
-    scene::StageFacts factsOf(const scene::VideoScript& video, std::size_t frame) {
-        static_cast<void>(source_->frame(video, frame, source_->look({960, 540}, {scene::Part::stage})));
-        return scene::factsOf(source_->maker().frame());
-    }
-};
 
 TEST_F(ActedScenes, EveryWordOfAVideoIsInItsList) {
     for (std::uint32_t seed = 1; seed <= tests::runsHere(200); ++seed) {

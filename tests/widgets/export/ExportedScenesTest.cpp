@@ -99,7 +99,7 @@ TEST_F(StepsOfExports, ACompareAndSetThatFailsIsTold) {
             {"do": "submit", "server": 3, "command": "cas lock free bob"}], "ends": {"main": 60}})")
              .value());
     EXPECT_TRUE(has(texts(), "free ann” is committed. It succeeds.")) << raft::listOf(texts());
-    EXPECT_TRUE(has(texts(), "changes nothing, because lock is ann by then."));
+    EXPECT_TRUE(has(texts(), "fails, because lock is ann by then."));
 }
 
 TEST_F(StepsOfExports, ARewordedFirstStepStaysWhileItsCommandTravels) {
@@ -655,7 +655,8 @@ TEST_F(StepsOfExports, ARefusedChangeGivesWayToThoseThatHappen) {
     EXPECT_TRUE(std::ranges::any_of(listedSteps(*source_, always).value(), [](const ExportedStep& each) {
         return each.text.find("refuses the change") != std::string::npos;
     }));
-    EXPECT_FALSE(has(texts(StepsFor::figure), "refuses the change"));
+    for (const char* change : {"S1, S2, S3, S4 and S5 are the voters.", "S3 is removed."})
+        EXPECT_TRUE(has(texts(StepsFor::figure), change)) << raft::listOf(texts(StepsFor::figure), "\n");
 }
 
 TEST_F(StepsOfExports, ARunThatWasPausedTooSoonGoesOnToItsOutcome) {

@@ -167,7 +167,7 @@ TEST_F(VideoScriptTest, ItEndsWithHowThingsStand) {
         return video.texts.back().below;
     };
     EXPECT_EQ(endOf("minority-leader"), "S3 leads term 2, and x is 2.");
-    EXPECT_TRUE(endOf("deaf-leader").starts_with("S1 still leads, but with only 1 of 3 servers it cannot commit."));
+    EXPECT_TRUE(endOf("deaf-leader").starts_with("S1 still leads, but with only 1 of 3 servers it cannot commit new"));
     EXPECT_TRUE(endOf("half-is-enough").starts_with("Election Safety is broken."));
     EXPECT_TRUE(endOf("needless-snapshots").starts_with("S2 leads term 2"));
     EXPECT_NE(video.texts.back().below.find("S1 acts as leader, too."), std::string::npos);

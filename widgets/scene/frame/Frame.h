@@ -230,6 +230,9 @@ struct Frame {
     } victory{};
     /// A figure has these instead of the messages in flight.
     std::optional<std::vector<FigureArrow>> arrows{};
+
+    /// A slide has arrows too, but is no figure.
+    [[nodiscard]] bool isFigure() const { return arrows && !options.presentation; }
 };
 
 } // namespace scene

@@ -221,8 +221,7 @@ static void addEarlierVotes(const raft::Message& last, const raft::Cluster& clus
 static void addOtherCopies(const raft::Event& last, const raft::Cluster& cluster, const raft::BranchHistory& history,
                            EventBook& book, std::vector<FigureArrow>& arrows) {
     const raft::InFlight& copy = *last.message;
-    const auto appends = [](const raft::Because& each) { return each.reason == raft::Reason::entriesAppended; };
-    if (std::none_of(last.reasons.begin(), last.reasons.end(), appends) || copy.cause >= cluster.eventCount() ||
+    if (!last.reason(raft::Reason::entriesAppended) || copy.cause >= cluster.eventCount() ||
         (history.record(copy.cause).marks & raft::mark::kClient) == 0)
         return;
     std::vector<FigureArrow> others;
@@ -234,8 +233,30 @@ static void addOtherCopies(const raft::Event& last, const raft::Cluster& cluster
         arrows.insert(arrows.end(), others.begin(), others.end());
 }
 
+static constexpr std::uint16_t kMajorityMarks = raft::mark::kLeader | raft::mark::kCommit;
+
+/// The reply that completes a majority stands for all that belong to it.
+static void addRestOfMajority(const raft::Message& deciding, const raft::Cluster& cluster,
+                              const raft::BranchHistory& history, EventBook& book, std::vector<FigureArrow>& arrows) {
+    const raft::EventIndex events = cluster.eventCount();
+    for (raft::EventIndex back = 2; back <= std::min(events, kFarthest); ++back) {
+        const raft::EventRecord record = history.record(events - back);
+        if (record.server != deciding.to || (record.marks & raft::mark::kInteresting) == 0)
+            continue;
+        if ((record.marks & (kMajorityMarks | raft::mark::kElection)) != 0)
+            break;
+        const std::optional<raft::InFlight>& reply = book.at(record.index).event.message;
+        if (record.kind != raft::EventKind::deliver || !reply || reply->message->kind() != deciding.kind() ||
+            reply->message->term != deciding.term)
+            continue;
+        // A late reply about an earlier entry has no part in this commit.
+        const auto* stored = std::get_if<raft::AppendEntriesReply>(&reply->message->body);
+        if (!stored || (stored->success && stored->matchIndex >= cluster.server(deciding.to).commitIndex))
+            arrows.push_back({*reply});
+    }
+}
+
 std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& cluster) const {
-    constexpr std::uint16_t kMajority = raft::mark::kLeader | raft::mark::kCommit;
     const raft::BranchHistory& history = timeline_.history();
     const raft::EventIndex events = cluster.eventCount();
     std::vector<FigureArrow> arrows;
@@ -264,10 +285,8 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     if (isRoutine || !last.message)
         return arrows;
     // The reply that makes a leader go on with a change of members is about something else.
-    if (const auto appends =
-            [](const raft::Because& each) { return each.reason == raft::Reason::configurationAppended; };
-        (last.record.marks & raft::mark::kCommit) == 0 && last.message->message->isReply() &&
-        std::any_of(last.reasons.begin(), last.reasons.end(), appends)) {
+    if ((last.record.marks & raft::mark::kCommit) == 0 && last.message->message->isReply() &&
+        last.reason(raft::Reason::configurationAppended)) {
         for (const raft::InFlight& flight : last.sent)
             arrows.push_back(arrowUnderWay(flight, cluster));
         return arrows;
@@ -283,25 +302,10 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     }
     if (last.record.kind == raft::EventKind::deliver)
         addOtherCopies(last, cluster, history, book_, arrows);
-    // The reply that completes a majority stands for all that belong to it.
     const raft::Message& deciding = *last.message->message;
-    const bool hasMajority = deciding.isReply() && (last.record.marks & kMajority) != 0;
-    for (raft::EventIndex back = 2; hasMajority && back <= std::min(events, kFarthest); ++back) {
-        const raft::EventRecord record = history.record(events - back);
-        if (record.server != deciding.to || (record.marks & raft::mark::kInteresting) == 0)
-            continue;
-        if ((record.marks & (kMajority | raft::mark::kElection)) != 0)
-            break;
-        const std::optional<raft::InFlight>& reply = book_.at(record.index).event.message;
-        if (record.kind != raft::EventKind::deliver || !reply || reply->message->kind() != deciding.kind() ||
-            reply->message->term != deciding.term)
-            continue;
-        // A late reply about an earlier entry has no part in this commit.
-        const auto* stored = std::get_if<raft::AppendEntriesReply>(&reply->message->body);
-        if (!stored || (stored->success && stored->matchIndex >= cluster.server(deciding.to).commitIndex))
-            arrows.push_back({*reply});
-    }
-    if (!hasMajority && deciding.kind() == raft::MessageKind::requestVoteReply)
+    if (deciding.isReply() && (last.record.marks & kMajorityMarks) != 0)
+        addRestOfMajority(deciding, cluster, history, book_, arrows);
+    else if (deciding.kind() == raft::MessageKind::requestVoteReply)
         addEarlierVotes(deciding, cluster, history, book_, arrows);
     return arrows;
 }

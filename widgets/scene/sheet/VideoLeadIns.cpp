@@ -3,8 +3,11 @@
 
 #include "raftcore/history/TimelineCursor.h"
 #include "raftcore/story/Elections.h"
+#include "raftcore/story/Names.h"
+#include "raftcore/story/Standing.h"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
 namespace scene {
@@ -28,10 +31,6 @@ bool hasCandidateAfter(const raft::BranchHistory& history, raft::EventIndex even
 static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex last, const Words& words,
                       LeadIns& texts) {
     constexpr raft::EventIndex kFarthest = 100;
-    const auto isMismatch = [](const raft::Because& each) {
-        return each.reason == raft::Reason::appendRefusedMissing || each.reason == raft::Reason::appendRefusedTerm;
-    };
-    const auto appends = [](const raft::Because& each) { return each.reason == raft::Reason::entriesAppended; };
     raft::TimelineCursor cursor(timeline);
     std::optional<raft::EventIndex> first;
     raft::ServerId leader = 0;
@@ -39,10 +38,10 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
     std::optional<raft::EventIndex> match;
     for (raft::EventIndex i = std::max(from, last - std::min(last, kFarthest)); i < last; ++i) {
         const raft::Event event = cursor.event(timeline.branch(), i);
-        if (!match && refusing.contains(event.record.server) &&
-            std::any_of(event.reasons.begin(), event.reasons.end(), appends))
+        if (!match && refusing.contains(event.record.server) && event.reason(raft::Reason::entriesAppended))
             match = i;
-        if (!event.message || std::none_of(event.reasons.begin(), event.reasons.end(), isMismatch))
+        if (!event.message ||
+            !(event.reason(raft::Reason::appendRefusedMissing) || event.reason(raft::Reason::appendRefusedTerm)))
             continue;
         match.reset();
         if (!first)
@@ -64,39 +63,75 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
                          true});
 }
 
-/// The timeouts from `from` on, before `end`, that can lead anywhere.
-static std::vector<raft::EventIndex> candidaciesIn(const raft::BranchHistory& history, raft::EventIndex from,
-                                                   raft::EventIndex end) {
+namespace {
+
+/// The candidacies for one term.
+struct Round {
+    raft::EventIndex first = 0;
+    raft::EventIndex last = 0;
+    raft::ServerSet candidates{};
+};
+
+} // namespace
+
+static bool isHopeless(const raft::Cluster& cluster, const raft::ServerState& candidate) {
+    return !cluster.hasGuests() &&
+           (raft::story::isOvertaken(cluster, candidate) ||
+            !raft::story::reachesMajority(cluster, candidate.id, raft::MessageKind::requestVote));
+}
+
+/// The timeouts from `from` on, before `end`, that can lead anywhere, by the terms that they ask for.
+static std::map<raft::Term, Round> roundsIn(const raft::BranchHistory& history, raft::EventIndex from,
+                                            raft::EventIndex end) {
     constexpr std::size_t kMostLookedAt = 20;
-    std::vector<raft::EventIndex> found;
-    for (auto each = history.previous(end, {raft::mark::kElection});
-         each && *each >= from && found.size() < kMostLookedAt;
+    std::map<raft::Term, Round> rounds;
+    std::size_t found = 0;
+    for (auto each = history.previous(end, {raft::mark::kElection}); each && *each >= from && found < kMostLookedAt;
          each = history.previous(*each, {raft::mark::kElection})) {
         const raft::Cluster then = history.stateAfter(*each + 1);
         const raft::Host* host = then.findHost(history.record(*each).server);
-        if (!host || then.hasGuests() || !raft::story::isOvertaken(then, host->server.state()))
-            found.insert(found.begin(), *each);
+        if (!host || isHopeless(then, host->server.state()))
+            continue;
+        const raft::ServerState& state = host->server.state();
+        const raft::Term term = state.persistent.currentTerm + (state.role == raft::Role::preCandidate ? 1 : 0);
+        Round& round = rounds.try_emplace(term, Round{*each, *each}).first->second;
+        round.first = *each;
+        round.candidates.insert(host->id());
+        ++found;
     }
-    return found;
+    return rounds;
 }
 
-static std::string textOfCandidacies(const raft::BranchHistory& history,
-                                     const std::vector<raft::EventIndex>& candidacies, const Words& words) {
-    const raft::EventIndex candidacy = candidacies.front();
-    const raft::Cluster then = history.stateAfter(candidacy + 1);
-    const raft::Host* host = then.findHost(history.record(candidacy).server);
-    if (!host || host->server.state().role != raft::Role::candidate)
-        return words.say(QT_TRANSLATE_NOOP("text", "An election begins."));
-    raft::ServerSet all;
-    for (const raft::EventIndex each : candidacies)
-        all.insert(history.record(each).server);
-    if (all.size() > 1)
-        return words.say({QT_TRANSLATE_NOOP("text", "%1 compete for votes."),
-                          {raft::story::serverNames(all, history.stateAfter(candidacies.back()))}});
-    return words.say({history.record(candidacy).kind == raft::EventKind::deliver
-                          ? QT_TRANSLATE_NOOP("text", "%1 asks for votes.")
-                          : QT_TRANSLATE_NOOP("text", "%1 times out, and asks for votes."),
-                      {then.nameOf(host->id())}});
+/// Names the term unless that is 0.
+static raft::Text textOfRound(const raft::BranchHistory& history, const Round& round, raft::Term term) {
+    const raft::EventRecord first = history.record(round.first);
+    if (history.stateAfter(round.first + 1).server(first.server).role != raft::Role::candidate)
+        return QT_TRANSLATE_NOOP("text", "An election begins.");
+    const std::vector<std::string> words{raft::story::serverNames(round.candidates, history.stateAfter(round.last + 1)),
+                                         raft::number(term)};
+    if (term > 0)
+        return raft::story::counted(round.candidates.size(), raft::story::kAsksForVotes,
+                                    QT_TRANSLATE_NOOP("text", "%1 compete for votes in term %2."), words);
+    return raft::story::counted(round.candidates.size(),
+                                first.kind == raft::EventKind::deliver
+                                    ? QT_TRANSLATE_NOOP("text", "%1 asks for votes.")
+                                    : QT_TRANSLATE_NOOP("text", "%1 times out, and asks for votes."),
+                                QT_TRANSLATE_NOOP("text", "%1 compete for votes."), words);
+}
+
+/// Tells the first round and the last. The first is an aside, unless it makes a leader step down.
+static LeadIns textsOfRounds(const raft::BranchHistory& history, const std::map<raft::Term, Round>& rounds,
+                             bool deposes, const Words& words) {
+    const auto isEarlier = [](const auto& a, const auto& b) { return a.second.first < b.second.first; };
+    const Round& first = std::min_element(rounds.begin(), rounds.end(), isEarlier)->second;
+    const auto& [term, last] = *rounds.rbegin();
+    LeadIns texts{{first.first + 1, words.say(textOfRound(history, first, 0))}};
+    if (const std::string later = words.say(textOfRound(history, last, term));
+        &last != &first && later != texts.front().text) {
+        texts.front().isAside = !deposes;
+        texts.push_back({last.first + 1, later});
+    }
+    return texts;
 }
 
 LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Timeline& timeline, const Words& words) {
@@ -104,6 +139,15 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     LeadIns texts;
     const raft::EventIndex last = step.events - 1;
     const raft::EventRecord outcome = history.record(last);
+    // The step sums up several elections.
+    if (from > 0 && (outcome.marks & raft::mark::kLeader) != 0 &&
+        firstMarked(history, from, last, raft::mark::kLeader)) {
+        const auto begin =
+            firstMarked(history, from, last, raft::mark::kElection | raft::mark::kStepDown | raft::mark::kLeader);
+        return {{.events = *begin + 1,
+                 .text = words.say(QT_TRANSLATE_NOOP("text", "One leader follows another.")),
+                 .isLasting = true}};
+    }
     const raft::Cluster before = history.stateAfter(last);
     const bool endsElection = (outcome.marks & raft::mark::kLeader) != 0 ||
                               (outcome.kind == raft::EventKind::deliver && before.findHost(outcome.server) &&
@@ -114,9 +158,9 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     if (const auto command = firstMarked(history, from, last, raft::mark::kClient);
         command && !step.parts.sending.empty())
         texts.push_back({*command + 1, step.parts.sending});
-    else if (const auto candidacies = candidaciesIn(history, from, last);
-             !candidacies.empty() && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
-        texts.push_back({candidacies.front() + 1, textOfCandidacies(history, candidacies, words)});
+    else if (const auto rounds = roundsIn(history, from, last);
+             !rounds.empty() && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
+        texts = textsOfRounds(history, rounds, deposes, words);
     else
         addRepair(timeline, from, last, words, texts);
     if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});

@@ -13,6 +13,8 @@ struct LeadIn {
     std::string text;
     /// Whether it goes before any step does, if time is short.
     bool isAside = false;
+    /// Whether it stays true through all that happens before its step.
+    bool isLasting = false;
 };
 /// In the order of their moments.
 using LeadIns = std::vector<LeadIn>;

@@ -76,7 +76,7 @@ public:
         found_.events.push_back({record.index, sending.time, record.time});
     }
 
-    void note(const raft::EventRecord& record, bool hasChanged, bool isTooLate) {
+    void note(const raft::EventRecord& record, bool hasChanged, bool isNeverNews) {
         const bool isMessage = (record.kind == raft::EventKind::deliver || record.kind == raft::EventKind::lose) &&
                                record.cause < record.index;
         const raft::EventRecord sending = isMessage ? history_.record(record.cause) : record;
@@ -88,7 +88,7 @@ public:
             std::erase_if(seen_, [&record](const auto& each) { return std::get<1>(each) == record.server; });
         // An event that changes nothing is worth showing once: a lost or refused message, a late duplicate.
         const bool isInteresting = (record.marks & raft::mark::kInteresting) != 0;
-        const bool isFirst = isMessage && isInteresting && !isTooLate &&
+        const bool isFirst = isMessage && isInteresting && !isNeverNews &&
                              seen_.insert({record.kind, sending.server, record.server}).second;
         if (isAction || hasChanged || isFirst || (record.marks & raft::mark::kAnswer) != 0)
             found_.events.push_back({record.index, sending.time, record.time});
@@ -134,10 +134,10 @@ std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from,
         };
         const auto before = looks();
         // Under a text that names the winner's voters, the votes that come too late would be taken for theirs.
-        const bool isTooLate = isOfSteps && (isVoteForLeader(record, cursor.cluster()) ||
-                                             isResentToStopped(record, cursor.cluster(), timeline.history()));
+        const bool isNeverNews = isOfSteps && (isVoteForLeader(record, cursor.cluster()) ||
+                                               isResentToStopped(record, cursor.cluster(), timeline.history()));
         cursor.seek(timeline.branch(), event + 1);
-        finder.note(record, !isTooLate && before != looks(), isTooLate);
+        finder.note(record, !isNeverNews && before != looks(), isNeverNews);
     }
     return std::move(finder).found();
 }

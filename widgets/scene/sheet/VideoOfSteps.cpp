@@ -30,9 +30,9 @@ constexpr double kUsualOverlap = 0.5;
 /// With more elections than this, there is no time to watch each.
 constexpr std::ptrdiff_t kMostElections = 8;
 
-/// Crashes or restarts in quick succession are one step. This is the first of those that end with the event `last`.
+/// Crashes, restarts or cuts in quick succession are one step. This is the first of those that end with `last`.
 raft::EventIndex firstAlike(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex last) {
-    const std::uint16_t kind = history.record(last).marks & (raft::mark::kStop | raft::mark::kStart);
+    const std::uint16_t kind = history.record(last).marks & (raft::mark::kStop | raft::mark::kStart | raft::mark::kCut);
     const auto before = kind == 0 ? std::nullopt : history.previous(last, {raft::mark::kAction});
     const bool isAlike = before && *before >= from && (history.record(*before).marks & kind) != 0 &&
                          history.record(last).time - history.record(*before).time < raft::kQuickSuccession;
@@ -158,7 +158,7 @@ private:
         };
         for (std::size_t i = 0; i < steps_.size(); ++i) {
             for (const LeadIn& each : leadIns_[i])
-                findEnd(each.events, kCaptionEnds & ~raft::mark::kStepDown);
+                findEnd(each.events, each.isLasting ? 0 : kCaptionEnds & ~raft::mark::kStepDown);
             // A text about a candidate also holds for its next attempts.
             const raft::EventIndex events = steps_[i].events;
             const bool isStepDown = events > 0 && (history_.record(events - 1).marks & raft::mark::kStepDown) != 0;

@@ -382,7 +382,7 @@ private:
             if (badges.empty() || size.width > rows_.notes.width + 0.5)
                 continue;
             // In a figure, the edge of a panel is nearer to the next one's server.
-            const bool isAtLog = facts_.hasArrows && !frame_.options.presentation && rows_.indexes.width <= 0;
+            const bool isAtLog = frame_.isFigure() && rows_.indexes.width <= 0;
             const double left = isAtLog ? std::min(rows_.notes.x, endOfLogs() + reach) : rows_.notes.x;
             const Rect place{left, y + (geometry_.cell.height - size.height) / 2, size.width, size.height};
             const Id id{Subject::condition, fact.id, 0, 0};
@@ -535,6 +535,24 @@ private:
         }
     }
 
+    /// A text for each side of a partition, or one for all if three or more have too little room and no majority.
+    [[nodiscard]] std::vector<std::string> wordsOfSides() const {
+        const Words& words = canvas_.words;
+        const double roomOfSide = rows_.foot.width / static_cast<double>(std::max<std::size_t>(1, facts_.sides.size()));
+        if (facts_.sides.size() > 2 && roomOfSide < 9 * plain_.size &&
+            std::none_of(facts_.sides.begin(), facts_.sides.end(), std::mem_fn(&SideFact::decides)))
+            return {words.say(QT_TRANSLATE_NOOP("text", "No side has a majority"))};
+        std::vector<std::string> texts;
+        for (std::size_t side = 0; side < facts_.sides.size(); ++side) {
+            const auto [name, numbers] = sideWords(facts_, side, words);
+            const std::string who = elided(canvas_.measure, namesOn(facts_.sides[side].servers, facts_), plain_,
+                                           std::max(rows_.foot.width / 4, 7 * plain_.size));
+            texts.push_back(
+                labelled(who, roomOfSide > 18 * plain_.size ? clauses({name, numbers}, words) : name, words));
+        }
+        return texts;
+    }
+
     /// One line with what concerns the whole cluster, the most urgent first.
     void drawFoot() {
         Point at{rows_.foot.x + 4, rows_.foot.center().y};
@@ -552,14 +570,9 @@ private:
         for (const DefectFact& each : facts_.defects)
             add({Subject::defect, 0, 0, raft::kDefectTexts}, "× " + defectWords(each, words), Weight::semiBold,
                 theme_.danger);
-        for (std::size_t side = 0; side < facts_.sides.size(); ++side) {
-            const auto [name, numbers] = sideWords(facts_, side, words);
-            const std::string who = elided(canvas_.measure, namesOn(facts_.sides[side].servers, facts_), plain_,
-                                           std::max(rows_.foot.width / 4, 7 * plain_.size));
-            const bool isWhole = rows_.foot.width > 18 * plain_.size * static_cast<double>(facts_.sides.size());
-            add({Subject::side, 0, 0, side}, labelled(who, isWhole ? clauses({name, numbers}, words) : name, words),
-                Weight::semiBold, theme_.ink);
-        }
+        const std::vector<std::string> sides = wordsOfSides();
+        for (std::size_t side = 0; side < sides.size(); ++side)
+            add({Subject::side, 0, 0, side}, sides[side], Weight::semiBold, theme_.ink);
         if (facts_.joint) {
             std::string count = majoritySentence(facts_, words);
             if (count.empty() || !fits(count, {plain_.size, Weight::semiBold}, rows_.foot.right() - at.x))

@@ -181,8 +181,6 @@ double indexesWidth(const LogGeometry& logs, int count) {
     return std::ceil(static_cast<double>(count) / indexLines(logs)) * indexSize(logs).width;
 }
 
-bool isFigure(const Frame& frame) { return frame.arrows && !frame.options.presentation; }
-
 /// Lanes take what the logs leave of `room`, and give it up before a log is folded. Nobody can point at an entry of a
 /// recording, so there they also give way to whole commands.
 double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLayout& layout, const Frame& frame) {
@@ -203,7 +201,7 @@ double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLay
     };
     const double fair =
         std::clamp(room - (frame.options.isRecording ? 1 : kAtEase) * logs.ample,
-                   widthAt(kTightLane, isFigure(frame) ? kLeastInFigure : kLeastFair), widthAt(kTightLane, kMostFair));
+                   widthAt(kTightLane, frame.isFigure() ? kLeastInFigure : kLeastFair), widthAt(kTightLane, kMostFair));
     const double wanted = std::clamp(room - logs.ample, fair, widthAt(kAmpleLane, kMostForLanes));
     // Logs that are folded anyway gain little from narrow lanes.
     const bool canBeWhole = room - logs.least >= least;
@@ -234,8 +232,9 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
                                  room - widths.least - kLeastLanes * layout.sizes.glyph);
     // A narrow figure has the box of a client in the place of its lanes.
     constexpr double kClientBox = 7.5;
-    const double box =
-        isFigure(frame) && requestToShow(frame) ? std::min(kClientBox * rows.logs.texts.least, room - widths.least) : 0;
+    const double box = frame.isFigure() && requestToShow(frame)
+                           ? std::min(kClientBox * rows.logs.texts.least, room - widths.least)
+                           : 0;
     const double lanes =
         logs.isBoard() ? kRowsMargin : std::max(box, lanesWidth(room - needed, widths, count, layout, frame));
     // Values that are only welcome move no disc. They make the cells narrow only if the user asks for them.

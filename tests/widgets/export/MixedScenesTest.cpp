@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/Sizes.h"
+#include "tests/widgets/export/ActedScenes.h"
+#include "tests/widgets/export/RandomScene.h"
+
+// In scenes with several faults, no export may lose what explains the next picture.
+
+namespace raftarium {
+
+using MixedScenes = ActedScenes;
+
+TEST_F(MixedScenes, TheLastOfManyLeadersIsShownWithItsVotes) {
+    act(R"({"at": 300, "do": "cut", "from": 3, "to": 1})", 400);
+    for (const scene::FigureArrow& arrow : arrowsOfStep("So it goes on"))
+        EXPECT_EQ(arrow.message.message->kind(), raft::MessageKind::requestVoteReply);
+}
+
+TEST_F(MixedScenes, AVideoPlaysOnWhileLeadersDeposeEachOther) {
+    act(R"({"at": 300, "do": "cut", "from": 3, "to": 1})", 400);
+    const auto hasSteppedDown = [](const raft::Cluster& then) {
+        const raft::ServerState& second = then.server(1);
+        return second.role == raft::Role::follower && second.persistent.currentTerm == 3;
+    };
+    EXPECT_EQ(textsWhile(hasSteppedDown), std::set<std::string>{"One leader follows another."});
+}
+
+TEST_F(MixedScenes, RivalsAreOnlyNamedIfTheyAskInOneTerm) {
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(400); ++seed) {
+        open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
+        const scene::VideoScript video = gif();
+        for (std::size_t i = 1; i < video.frames.size(); ++i) {
+            const std::string& text = video.texts[video.frames[i].text - 1].main;
+            if (video.frames[i].text == video.frames[i - 1].text || text.find("compete") == std::string::npos)
+                continue;
+            const raft::EventIndex first = video.frames[i].events - 1;
+            std::set<std::string> asking;
+            const auto termAt = [this](raft::EventIndex event) {
+                return history().stateAfter(event + 1).server(history().record(event).server).persistent.currentTerm;
+            };
+            for (raft::EventIndex event = first; event < video.to; ++event) {
+                if ((history().record(event).marks & raft::mark::kElection) != 0 && termAt(event) == termAt(first))
+                    asking.insert("S" + std::to_string(history().record(event).server));
+            }
+            for (const std::string name : {"S1", "S2", "S3", "S4", "S5"})
+                EXPECT_TRUE(!has({text}, name) || asking.contains(name)) << "seed " << seed << ": " << text;
+        }
+    }
+}
+
+TEST_F(MixedScenes, ARefusedChangeOfMembersIsInEveryExport) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, {"at": 400, "do": "addServer", "server": 4},
+           {"at": 500, "do": "addServer", "server": 5}, {"at": 700, "do": "restart", "server": 1}, )" +
+            write(1300, "x=1"),
+        200, 3, R"({"jointConsensus": true})");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "S3 refuses the change")) << raft::listOf(told, "\n");
+}
+
+TEST_F(MixedScenes, AServerThatHasOnlyMissedElectionsJoinsTheNewTerm) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"at": 400, "do": "timeout", "server": 2},
+           {"at": 500, "do": "timeout", "server": 3}, {"at": 700, "do": "restart", "server": 1})",
+        90);
+    EXPECT_TRUE(has(texts(), "S1 hears from the leader S3, and goes from term 1 straight to term 3."))
+        << raft::listOf(texts(), "\n");
+}
+
+TEST_F(MixedScenes, LinksOfOneServerThatAreCutTogetherAreOneStep) {
+    act(R"({"at": 300, "do": "cut", "from": 3, "to": 1}, {"at": 305, "do": "cut", "from": 2, "to": 3},
+           {"at": 310, "do": "cut", "from": 3, "to": 4})",
+        70, 5);
+    EXPECT_TRUE(has(texts(), "S3 loses its links to S1, S2 and S4. It still leads, but with only 2 of 5"))
+        << raft::listOf(texts(), "\n");
+}
+
+TEST_F(MixedScenes, AFigureNamesTheLeaderThatCrashesWithOthers) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"do": "stop", "server": 3}, )" + write(1200, "x=1") +
+            R"(, {"at": 1300, "do": "restart", "server": 3}, )" + write(1500, "x=2") +
+            R"(, {"at": 1700, "do": "restart", "server": 1})",
+        300, 5);
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S3 wins term 1")) << raft::listOf(texts(StepsFor::figure), "\n");
+}
+
+TEST_F(MixedScenes, AFigureNamesAllThreeSidesOfAPartition) {
+    settings_.paper = QSizeF(kPage, 0);
+    act(write(300, "x=1") + R"(, {"at": 500, "do": "partition", "groups": [[1, 2], [3, 4]]}, )" + write(600, "x=2") +
+            R"(, {"at": 1400, "do": "healAll"})",
+        250, 5);
+    EXPECT_TRUE(has(wordsOfFigure(), "No side has a majority"));
+}
+
+TEST_F(MixedScenes, ACommandThatIsSentTwiceIsToldApartFromItsTwin) {
+    act(write(346, "likes=41") + ", " + write(451, "cas likes 41 42") +
+            R"(, {"at": 460, "do": "stop", "server": 3}, )" + write(643, "cas likes 41 42"),
+        80);
+    EXPECT_TRUE(has(texts(), "has the same command as entry 2, and still appends it as entry 3."));
+    EXPECT_TRUE(has(texts(), "is committed twice. Entry 2 succeeds. Entry 3 fails")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "from an earlier term")) << "its commit comes next";
+}
+
+TEST_F(MixedScenes, ACommitThatNeedsAStoppedServersCopySaysSo) {
+    act(R"({"at": 346, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, )" + write(471, "x=1") +
+            R"(, {"at": 690, "do": "stop", "server": 4}, {"at": 892, "do": "restart", "server": 1})",
+        121, 4);
+    EXPECT_TRUE(has(texts(), "What S4 stored earlier still counts")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "S1 has caught up: it got x=1."));
+    EXPECT_FALSE(has(texts(), "applies x=1 again"));
+}
+
+TEST_F(MixedScenes, AShortVideoKeepsWhyACandidateIsRefused) {
+    act(R"({"at": 301.94, "do": "partition", "groups": [[3, 4]]}, {"do": "submit", "server": 3, "command": "seat=14C"},
+           {"at": 353.086, "do": "stop", "server": 1}, {"at": 688.304, "do": "healAll"}, )" +
+            write(960, "get seat"),
+        173, 5);
+    EXPECT_TRUE(has(texts(), "S1 crashes. Now no side has a majority"));
+    EXPECT_TRUE(has(textsOfGif(), "lacks seat=14C")) << raft::listOf(textsOfGif(), "\n");
+}
+
+TEST_F(MixedScenes, RestartsThatShareAStepSayThatAMajorityIsBack) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, {"do": "stop", "server": 4},
+           {"at": 600, "do": "restart", "server": 1}, {"do": "restart", "server": 2})",
+        110, 5);
+    EXPECT_TRUE(stepWith("S1 and S2 restart").text.ends_with("S3 reaches a majority again."));
+}
+
+TEST_F(MixedScenes, ACommandSharesAStepWithTheOlderOnesThatItCommits) {
+    act(write(300, "x=1") + R"(, {"when": {"held": 1}, "do": "stop", "server": 3}, )" + write(900, "x=2"), 90);
+    EXPECT_TRUE(stepWith("x=1 and x=2 are committed").text.starts_with("A client sends x=2"));
+}
+
+} // namespace raftarium
