@@ -31582,5 +31582,37 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>No side has a majority</source>
         <translation>Keine Seite hat eine Mehrheit</translation>
     </message>
+    <message>
+        <source>%1 still holds %2, which the leader does not have.</source>
+        <translation>%1 hat noch %2, das dem Leader fehlt.</translation>
+    </message>
+    <message>
+        <source>%1 has not taken over within %2 ms.</source>
+        <translation>%1 hat nicht innerhalb von %2 ms übernommen.</translation>
+    </message>
+    <message>
+        <source>The network changes, and now cuts off %1.</source>
+        <translation>Das Netz ändert sich und trennt jetzt %1 ab.</translation>
+    </message>
+    <message>
+        <source>When a link is slow</source>
+        <translation>Wenn eine Verbindung langsam ist</translation>
+    </message>
+    <message>
+        <source>When a transfer of leadership fails</source>
+        <translation>Wenn die Übergabe der Führung scheitert</translation>
+    </message>
+    <message>
+        <source>A leader tries to hand over</source>
+        <translation>Ein Leader versucht zu übergeben</translation>
+    </message>
+    <message>
+        <source>%1 gets the missing entries in order.</source>
+        <translation>%1 bekommt die fehlenden Einträge der Reihe nach.</translation>
+    </message>
+    <message>
+        <source>only %1 running</source>
+        <translation>nur %1 in Betrieb</translation>
+    </message>
 </context>
 </TS>

@@ -31550,5 +31550,37 @@ Click to go to the event that wrote it.</source>
         <source>No side has a majority</source>
         <translation>哪一侧都没有多数派</translation>
     </message>
+    <message>
+        <source>%1 still holds %2, which the leader does not have.</source>
+        <translation>%1 仍持有 %2，而领导者没有。</translation>
+    </message>
+    <message>
+        <source>%1 has not taken over within %2 ms.</source>
+        <translation>%1 没有在 %2 ms 内接任。</translation>
+    </message>
+    <message>
+        <source>The network changes, and now cuts off %1.</source>
+        <translation>网络发生变化，现在隔开了 %1。</translation>
+    </message>
+    <message>
+        <source>When a link is slow</source>
+        <translation>当一条链路很慢时</translation>
+    </message>
+    <message>
+        <source>When a transfer of leadership fails</source>
+        <translation>当领导权转移失败时</translation>
+    </message>
+    <message>
+        <source>A leader tries to hand over</source>
+        <translation>领导者尝试交接</translation>
+    </message>
+    <message>
+        <source>%1 gets the missing entries in order.</source>
+        <translation>%1 依次收到缺少的条目。</translation>
+    </message>
+    <message>
+        <source>only %1 running</source>
+        <translation>仅 %1 台在运行</translation>
+    </message>
 </context>
 </TS>

@@ -196,8 +196,7 @@ private:
         }
         add(ServerSet(rest));
         if (sides.size() == 2)
-            return say({QT_TRANSLATE_NOOP("text", "The network splits, and cuts off %1."),
-                        {serverNames(sides[sides[0].size() < sides[1].size() ? 0 : 1], cluster_)}},
+            return say({kCutsOff, {serverNames(sides[sides[0].size() < sides[1].size() ? 0 : 1], cluster_)}},
                        serversWith(0, cluster_.servers()));
         std::string groups;
         for (const ServerSet& side : sides)

@@ -211,7 +211,8 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
     };
     const auto continues = [&](StepRun run, const StoryStep& next) {
         // The refusal of an old leader's message is only how it hears of the new term.
-        const bool isPart = isRepair(run.back()) || (run.back().kind == Kind::detail && next.kind == Kind::stepsDown);
+        const bool isPart =
+            isRepair(run.back()) || (run.back().text.source == kOldLeaderRefused && next.kind == Kind::stepsDown);
         // A candidate that has just caught up begins something new.
         return isPart && (next.text.source != kHearsOfTermFrom || run.back().kind != Kind::caughtUp) &&
                (isRepair(next) || (next.kind == Kind::detail && next.text.source == kOldLeaderRefused)) &&
@@ -572,6 +573,21 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     return {};
 }
 
+/// Names a running server whose log goes on beyond the leader's. Empty if there is none.
+static Text strayCommandsText(const Cluster& end) {
+    if (knownLeader(end) == 0 || !isPredictable(end))
+        return {};
+    const Log& leading = end.server(end.leader()).persistent.log;
+    for (const Host& host : end.hosts()) {
+        const Log& log = host.server.state().persistent.log;
+        const Index last = log.lastIndex();
+        if (host.isActive() && last > leading.lastIndex() && log.has(last) && log.at(last).command())
+            return {QT_TRANSLATE_NOOP("text", "%1 still holds %2, which the leader does not have."),
+                    {end.nameOf(host.id()), commandNames({{last, log.at(last)}})}};
+    }
+    return {};
+}
+
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
     const auto isViolation = [](const StoryStep& each) { return each.kind == Kind::violation; };
     Text standing = standingOf(end);
@@ -598,6 +614,8 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
     } else if (const auto behind = std::find_if(end.hosts().begin(), end.hosts().end(), isBehind);
                behind != end.hosts().end()) {
         addSentences(standing, {kLacks, {end.nameOf(behind->id()), commandNames(missedBy(end, *behind))}});
+    } else {
+        addSentences(standing, strayCommandsText(end));
     }
     steps.push_back({end.eventCount() - 1, end.now(), Kind::standing, std::move(standing)});
 }

@@ -71,6 +71,15 @@ static void nameDifference(const Telling& telling, const ServerSet& before) {
                              QT_TRANSLATE_NOOP("text", "%1 are to leave the cluster."), {names.back()});
 }
 
+static void tellFailedTransfer(const Telling& telling, const Because& because) {
+    constexpr std::uint64_t kMillisecond = 1'000;
+    StoryStep& step = telling.tellOfHost(StoryKind::detail, kGivesUpTransfer);
+    if (const std::uint64_t waited = because.values[1]; waited > 0)
+        addSentences(step.text, {QT_TRANSLATE_NOOP("text", "%1 has not taken over within %2 ms."),
+                                 {telling.cluster.nameOf(static_cast<ServerId>(because.values[0])),
+                                  number(waited / kMillisecond)}});
+}
+
 void Members::observe(const Telling& telling) {
     if (telling.event.action && telling.host && !telling.reason(Reason::changeRefused))
         nameDifference(telling, committed_.voters);
@@ -93,8 +102,7 @@ void Members::observe(const Telling& telling) {
                 StoryKind::configuration,
                 QT_TRANSLATE_NOOP("text", "%1 gives up the change, because the new servers do not catch up."));
         else if (because.reason == Reason::transferGivenUp)
-            telling.tellOfHost(StoryKind::noWinner,
-                               QT_TRANSLATE_NOOP("text", "%1 gives up the transfer, and goes on leading."));
+            tellFailedTransfer(telling, because);
         else if (because.reason == Reason::configurationRolledBack && !std::exchange(isRollbackTold_, true))
             telling.tellOfHost(
                 StoryKind::configuration,

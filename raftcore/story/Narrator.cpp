@@ -195,6 +195,19 @@ static Text deafFollowerText(const Telling& telling) {
     return {kNoLongerHears, {cluster.nameOf(follower)}};
 }
 
+/// Whether the leader does not count this server as a member. Without a leader, all that run have to agree on that.
+static bool isOutsider(const Cluster& cluster, ServerId id) {
+    bool isKnown = false;
+    for (const Host& host : cluster.hosts()) {
+        if (!host.isActive() || (cluster.leader() != 0 && host.id() != cluster.leader()))
+            continue;
+        if (host.server.state().configuration.members().contains(id) || !isPredictable(cluster))
+            return false;
+        isKnown = isKnown || !host.server.state().configuration.voters.empty();
+    }
+    return isKnown;
+}
+
 /// What a fault or a restart means if the cluster stays in the trouble that it was in.
 static Text lastingTroubleText(const Cluster& cluster, Prospect prospect, bool isFault, bool wasReplaceable) {
     if (prospect == Prospect::electionPossible)
@@ -212,8 +225,12 @@ void Narrator::observeAction(const Telling& telling) {
     StoryStep* step = telling.actionStep();
     const std::uint16_t marks = telling.event.record.marks;
     const bool isFault = (marks & (mark::kStop | mark::kCut)) != 0;
+    const bool wasDivided = std::exchange(isDivided_, telling.event.action->is<action::Partition>() ||
+                                                          (isDivided_ && telling.cluster.network().hasCuts()));
     if (!step)
         return;
+    if (step->text.source == kCutsOff && wasDivided)
+        step->text.source = QT_TRANSLATE_NOOP("text", "The network changes, and now cuts off %1.");
     if (isFault || (marks & (mark::kStart | mark::kHeal)) != 0)
         elections_.forgetFailures();
     if ((marks & mark::kHeal) != 0)
@@ -229,8 +246,7 @@ void Narrator::observeAction(const Telling& telling) {
         telling.cluster.timing().electionTimers == TimerMode::automatic && step->text.next.empty())
         addSentences(step->text, kTimerBeginsAgain);
     const auto* stop = telling.event.action->as<action::Stop>();
-    if (stop && isHarmless &&
-        !telling.cluster.server(telling.cluster.leader()).configuration.members().contains(stop->server)) {
+    if (stop && (isHarmless || now == prospect_) && !step->isMinor && isOutsider(telling.cluster, stop->server)) {
         if (step->text.source == kCrashes)
             step->text.source = kIsShutDown;
         addSentences(step->text, {QT_TRANSLATE_NOOP("text", "%1 is not a member, so the cluster does not miss it."),

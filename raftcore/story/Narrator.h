@@ -46,6 +46,8 @@ private:
     story::Prospect prospect_;
     /// The same for whether others could replace a leader that lacks a majority.
     bool isReplaceable_;
+    /// Whether links of a partition are still cut.
+    bool isDivided_ = false;
     std::vector<Defect> mistakes_;
     /// The number of events before it began, how many violations it has dealt with, and their properties.
     EventIndex first_;

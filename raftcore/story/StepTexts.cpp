@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/StepTexts.h"
 
+#include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
@@ -21,7 +22,9 @@ bool isVictory(const Text& text) {
            text.source == kTimesOutWithVotes;
 }
 
-bool leavesNoTrace(const StoryStep& step) { return step.kind == Kind::detail && step.text.source != kEndsJoint; }
+bool leavesNoTrace(const StoryStep& step) {
+    return step.kind == Kind::detail && step.text.source != kEndsJoint && step.text.source != kAsksThoughRemoved;
+}
 
 /// Leaves out the names of the voters, which the picture shows.
 static void shortenVictory(Text& text) {
@@ -150,8 +153,8 @@ Text shortestTextOf(const StoryStep& step) {
         });
         return victory == later.end() ? text : *victory;
     }
-    // A crown must not vanish without a word.
-    if (step.kind == Kind::stepsDown || !stepDownOf(step).empty())
+    // A crown must not vanish without a word, or without its cause.
+    if (step.kind == Kind::stepsDown || text.source == kAsksThoughRemoved || !stepDownOf(step).empty())
         return text;
     const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
     if (step.kind != Kind::action && !isSending)
@@ -165,6 +168,7 @@ Text shortestTextOf(const StoryStep& step) {
 }
 
 Text afterOtherSentences(Text text) {
+    std::erase_if(text.next, [](const Text& each) { return each.source == kKeptOnDisk; });
     // After "S4 restarts", it would seem to have come back with them.
     if (text.source == kHasCaughtUp && text.next.empty())
         text.source = kCatchesUp;
@@ -190,9 +194,12 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         if (each.source == kStillActsAsLeader && hasTwoLeaders && stepDownOf(next).empty())
             addSentences(text, each);
     }
-    // That is why the next step is possible.
+    // That is why the next step is possible, or why it fails.
     if (next.isOutcome() && !step.text.next.empty() &&
-        ((isAlone && bringsMajorityBack(step.text.next.back())) || step.text.next.back().source == kNoLongerHears))
+        ((isAlone &&
+          (bringsMajorityBack(step.text.next.back()) || (next.kind == Kind::noMajority && step.kind == Kind::action &&
+                                                         step.text.next.back().source != kKeepsMajority))) ||
+         step.text.next.back().source == kNoLongerHears))
         addSentences(text, step.text.next.back());
     return text;
 }

@@ -44,6 +44,7 @@ static Text titleOfChange(std::span<const StoryStep> steps) {
 
 /// Nobody does these things in passing, so they are the subject. Empty for other actions.
 static Text titleOfAction(const Action& action) {
+    const Time usual = Timing().link.latency.high;
     if (const auto* options = action.as<action::SetOptions>(); options && options->preVote == true)
         return QT_TRANSLATE_NOOP("text", "PreVote: a server asks before it begins a new term");
     if (const auto* options = action.as<action::SetOptions>(); options && options->checkQuorum == true)
@@ -54,7 +55,8 @@ static Text titleOfAction(const Action& action) {
     if (const auto* cut = action.as<action::Cut>(); cut && cut->oneWay)
         return QT_TRANSLATE_NOOP("text", "When messages get through in one direction only");
     if (const auto* timing = action.as<action::SetTiming>(); timing && timing->latency && timing->to != 0)
-        return QT_TRANSLATE_NOOP("text", "When one link has a different latency");
+        return timing->latency->low > usual ? QT_TRANSLATE_NOOP("text", "When a link is slow")
+                                            : QT_TRANSLATE_NOOP("text", "When one link has a different latency");
     if (const auto* timing = action.as<action::SetTiming>(); timing && (timing->latency || timing->electionTimeout))
         return QT_TRANSLATE_NOOP("text", "What timing does to Raft");
     if (const auto* options = action.as<action::SetOptions>(); options && options->noOp == true)
@@ -150,6 +152,16 @@ static Text titleOfOneTerm(const Search& run) {
     return {};
 }
 
+static Text titleOfTransfer(const Search& run) {
+    if (run.says(story::kGivesUpTransfer))
+        return QT_TRANSLATE_NOOP("text", "When a transfer of leadership fails");
+    const auto transfer = run.saying(story::kTransfers);
+    const auto next = run.next(transfer, StoryKind::leader);
+    if (next != run.steps.end() && next->servers.front() == transfer->servers.back())
+        return QT_TRANSLATE_NOOP("text", "A leader hands over to another server");
+    return QT_TRANSLATE_NOOP("text", "A leader tries to hand over");
+}
+
 /// The rarer a thing is, the more likely the run was made for it. Empty if it has nothing rare.
 static Text titleOfRareThings(const Search& run, const std::vector<Action>& actions) {
     if (run.says(story::kLosesDisk))
@@ -182,7 +194,7 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
     if (const auto refusal = run.saying(story::kHasVoted); refusal != run.steps.end() && !refusal->text.next.empty())
         return QT_TRANSLATE_NOOP("text", "A vote survives a crash");
     if (run.says(story::kTransfers))
-        return QT_TRANSLATE_NOOP("text", "A leader hands over to another server");
+        return titleOfTransfer(run);
     const auto count = [&run](const char* sentence) {
         return std::count_if(run.steps.begin(), run.steps.end(),
                              [sentence](const StoryStep& each) { return story::says(each.text, sentence); });
@@ -217,6 +229,12 @@ static bool hasMixedFaults(const std::vector<Action>& actions) {
 /// Whether a leader crashes with commands that it has not committed.
 static bool leavesOpen(const StoryStep& step) { return step.text.source == story::kCrashes && !step.commands.empty(); }
 
+static bool isCommittedIn(std::span<const StoryStep> steps, const IndexedEntry& command) {
+    return std::any_of(steps.begin(), steps.end(), [&command](const StoryStep& each) {
+        return each.kind == StoryKind::committed && std::count(each.commands.begin(), each.commands.end(), command) > 0;
+    });
+}
+
 static bool hasOnlyOneCut(const std::vector<Action>& actions) {
     return std::count_if(actions.begin(), actions.end(), disturbs) == 1 &&
            std::find_if(actions.begin(), actions.end(), disturbs)->is<action::Cut>();
@@ -249,7 +267,7 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
         (run.first(StoryKind::read) < nextLeader || run.saying(story::kCrashes) > nextLeader))
         return QT_TRANSLATE_NOOP("text", "Reading from a Raft cluster");
     if (const auto crash = std::find_if(steps.begin(), steps.end(), leavesOpen);
-        hasMixedFaults(actions) && run.follows(crash, StoryKind::committed))
+        hasMixedFaults(actions) && crash != steps.end() && isCommittedIn({crash, steps.end()}, crash->commands.back()))
         return QT_TRANSLATE_NOOP("text", "A write without an answer can still be committed");
     // Somebody had to bring a majority back.
     const bool waitsForMajority =

@@ -80,9 +80,11 @@ private:
     ExportedStep& listing(const raft::StoryStep& step) { return listingOf(step, branch_, steps_); }
 
     [[nodiscard]] bool mustBeNamed(const raft::StoryStep& step, bool hasBegun) const {
-        const bool isKept = raft::commandDuring(story_, static_cast<std::size_t>(&step - story_.data())) ||
-                            !raft::shortestTextOf(step).empty() ||
-                            (step.kind == Kind::committed && missing_.size() < kMostMissing);
+        const bool isKept =
+            raft::commandDuring(story_, static_cast<std::size_t>(&step - story_.data())) ||
+            !raft::shortestTextOf(step).empty() ||
+            ((step.kind == Kind::committed || (step.kind == Kind::caughtUp && use_ != StepsFor::video)) &&
+             missing_.size() < kMostMissing);
         return step.isAction() || (isKept && hasBegun);
     }
 

@@ -127,4 +127,65 @@ TEST_F(MixedScenes, ACommandSharesAStepWithTheOlderOnesThatItCommits) {
     EXPECT_TRUE(stepWith("x=1 and x=2 are committed").text.starts_with("A client sends x=2"));
 }
 
+TEST_F(MixedScenes, AnElectionThatNoTextIsAboutDoesNotPlay) {
+    act(R"({"at": 247.529, "do": "partition", "groups": [[4, 5]]}, )" + write(299, "x=1") +
+            R"(, {"at": 433.454, "do": "stop", "server": 3}, {"at": 777.992, "do": "healAll"})",
+        125, 5);
+    const scene::VideoScript video = gif();
+    int requests = 0;
+    for (std::size_t frame = 0; frame < video.frames.size(); ++frame) {
+        const std::string text = video.texts[video.frames[frame].text - 1].whole();
+        for (const scene::StageFacts facts = factsOf(video, frame); const scene::MessageFact& each : facts.messages) {
+            if (each.shape != scene::MessageShape::requestVote || history().actionAt(video.frames[frame].events - 1))
+                continue;
+            ++requests;
+            EXPECT_TRUE(has({text}, "S" + std::to_string(each.from))) << "S" << each.from << " under: " << text;
+        }
+    }
+    EXPECT_GT(requests, 0);
+}
+
+TEST_F(MixedScenes, ARemovedServerIsSaidToCampaignBeforeItDeposes) {
+    act(R"({"at": 341, "do": "removeServer", "server": 5}, {"at": 533, "do": "stop", "server": 4},
+           {"at": 1132, "do": "stop", "server": 5})",
+        200, 5, R"({"jointConsensus": true})");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "S5 does not know that it was removed")) << raft::listOf(told, "\n");
+    EXPECT_TRUE(has(texts(), "S5 is shut down."));
+}
+
+TEST_F(MixedScenes, ATransferThatFailsIsNotTitledAsOneThatWorks) {
+    act(R"({"at": 300, "do": "pause", "server": 1}, {"at": 400, "do": "transfer", "to": 1})", 90, 3,
+        R"({"leadershipTransfer": true})");
+    EXPECT_EQ(source_->title(), "When a transfer of leadership fails");
+    EXPECT_TRUE(has(texts(), "S1 has not taken over within 150 ms."));
+}
+
+TEST_F(MixedScenes, AFigureWithoutRoomStillSaysThatAServerCatchesUp) {
+    act(write(357, "x=1") + R"(, {"at": 474, "do": "stop", "server": 1}, )" + write(519, "del x") +
+            R"(, {"at": 692, "do": "stop", "server": 3}, {"at": 819, "do": "restart", "server": 1}, )" +
+            write(1200, "get x"),
+        120);
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S1 has caught up")) << raft::listOf(texts(StepsFor::figure), "\n");
+}
+
+TEST_F(MixedScenes, ASecondPartitionIsToldAsAChangeOfTheFirst) {
+    act(R"({"at": 300, "do": "partition", "groups": [[1]]}, {"at": 400, "do": "partition", "groups": [[2]]})", 70, 5);
+    EXPECT_TRUE(has(texts(), "The network splits, and cuts off S1."));
+    EXPECT_TRUE(has(texts(), "The network changes, and now cuts off S2."));
+}
+
+TEST_F(MixedScenes, TheEndNamesACommandThatOnlyAnOldLeaderHolds) {
+    act(R"({"at": 300, "do": "partition", "groups": [[3]]}, )" + write(310, "x=1") +
+            R"(, {"at": 900, "do": "healAll"})",
+        110);
+    EXPECT_TRUE(has({texts().back()}, "S3 still holds x=1, which the leader does not have.")) << texts().back();
+}
+
+TEST_F(MixedScenes, AFigureGivesTheLatencyOfASlowLink) {
+    settings_.paper = QSizeF(kPage, 0);
+    act(R"({"at": 300, "do": "setTiming", "from": 3, "to": 1, "latency": [80, 80]}, )" + write(400, "x=1"), 60);
+    EXPECT_TRUE(has(wordsOfFigure(), "S3 → S1: 80 ms"));
+}
+
 } // namespace raftarium

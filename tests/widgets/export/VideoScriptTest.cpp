@@ -253,7 +253,7 @@ TEST_F(VideoScriptTest, RandomRunsNameEveryActionAndSayNothingFalse) {
                                       : !placed                                 ? ""
                                       : placed->action.is<Stop>()               ? "crash"
                                       : placed->action.is<Restart>()            ? "restart"
-                                      : placed->action.is<Partition>()          ? "network splits"
+                                      : placed->action.is<Partition>()          ? "cuts off"
                                       : placed->action.is<HealAll>()            ? "network heals"
                                       : placed->action.is<Submit>()             ? "x=1"
                                                                                 : "";

@@ -2,15 +2,17 @@
 #include "widgets/scene/sheet/VideoLeadIns.h"
 
 #include "raftcore/history/TimelineCursor.h"
-#include "raftcore/story/Elections.h"
 #include "raftcore/story/Names.h"
-#include "raftcore/story/Standing.h"
+#include "widgets/scene/sheet/VideoElections.h"
 
 #include <algorithm>
 #include <map>
 #include <tuple>
 
 namespace scene {
+
+/// How many events before a step are searched for a repair.
+static constexpr raft::EventIndex kFarthest = 100;
 
 /// The first event with this mark from `from` on, before `end`.
 static std::optional<raft::EventIndex> firstMarked(const raft::BranchHistory& history, raft::EventIndex from,
@@ -27,10 +29,29 @@ bool hasCandidateAfter(const raft::BranchHistory& history, raft::EventIndex even
     return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), campaigns);
 }
 
+/// A log that grows by several entries must not do so under the text that it lacks them.
+static void addCatchingUp(const raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex last,
+                          const Words& words, LeadIns& texts) {
+    raft::TimelineCursor cursor(timeline);
+    const raft::ServerId follower = timeline.history().record(last).server;
+    const auto grows = [&](raft::EventIndex event) {
+        return timeline.history().record(event).server == follower &&
+               cursor.event(timeline.branch(), event).reason(raft::Reason::entriesAppended) != nullptr;
+    };
+    if (!grows(last))
+        return;
+    for (raft::EventIndex event = std::max(from, last - std::min(last, kFarthest)); event < last; ++event) {
+        if (!grows(event))
+            continue;
+        const raft::Text text(QT_TRANSLATE_NOOP("text", "%1 gets the missing entries in order."),
+                              {cursor.cluster().nameOf(follower)});
+        return texts.push_back({event + 1, words.say(text), true});
+    }
+}
+
 /// A red cross under the text of an election would be taken for a denied vote, so a repair is announced.
 static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex last, const Words& words,
                       LeadIns& texts) {
-    constexpr raft::EventIndex kFarthest = 100;
     raft::TimelineCursor cursor(timeline);
     std::optional<raft::EventIndex> first;
     raft::ServerId leader = 0;
@@ -50,7 +71,7 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
             refusing.insert(event.message->message->to);
     }
     if (!first)
-        return;
+        return addCatchingUp(timeline, from, last, words, texts);
     const raft::Text text = raft::story::counted(
         refusing.size(), QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
         QT_TRANSLATE_NOOP("text", "The logs of %1 do not match, so %2 tries an earlier index."),
@@ -74,12 +95,6 @@ struct Round {
 
 } // namespace
 
-static bool isHopeless(const raft::Cluster& cluster, const raft::ServerState& candidate) {
-    return !cluster.hasGuests() &&
-           (raft::story::isOvertaken(cluster, candidate) ||
-            !raft::story::reachesMajority(cluster, candidate.id, raft::MessageKind::requestVote));
-}
-
 /// The timeouts from `from` on, before `end`, that can lead anywhere, by the terms that they ask for.
 static std::map<raft::Term, Round> roundsIn(const raft::BranchHistory& history, raft::EventIndex from,
                                             raft::EventIndex end) {
@@ -92,9 +107,7 @@ static std::map<raft::Term, Round> roundsIn(const raft::BranchHistory& history, 
         const raft::Host* host = then.findHost(history.record(*each).server);
         if (!host || isHopeless(then, host->server.state()))
             continue;
-        const raft::ServerState& state = host->server.state();
-        const raft::Term term = state.persistent.currentTerm + (state.role == raft::Role::preCandidate ? 1 : 0);
-        Round& round = rounds.try_emplace(term, Round{*each, *each}).first->second;
+        Round& round = rounds.try_emplace(termAskedFor(host->server.state()), Round{*each, *each}).first->second;
         round.first = *each;
         round.candidates.insert(host->id());
         ++found;

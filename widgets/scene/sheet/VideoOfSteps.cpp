@@ -5,6 +5,7 @@
 #include "raftcore/values/Typesetting.h"
 #include "widgets/scene/frame/Narration.h"
 #include "widgets/scene/sheet/VideoBeats.h"
+#include "widgets/scene/sheet/VideoElections.h"
 #include "widgets/scene/sheet/VideoLeadIns.h"
 
 #include <algorithm>
@@ -91,6 +92,7 @@ public:
                 addArrival(news_, history_, step.events - 1);
         }
         findEnds();
+        skipUntoldElections(news_, history_, textMoments());
         if (!plan_.speed)
             fit();
         arrange();
@@ -144,6 +146,17 @@ private:
             const bool hasWay = i > 0 || !steps_[i].parts.sending.empty();
             leadIns_.push_back(hasWay ? leadInsOf(steps_[i], from, timeline_, words_) : LeadIns());
         }
+    }
+
+    [[nodiscard]] TextMoments textMoments() const {
+        TextMoments moments;
+        for (std::size_t i = 0; i < steps_.size(); ++i) {
+            for (const LeadIn& each : leadIns_[i])
+                moments[each.events] = each.isLasting;
+            // Nobody knows what an author's words are about.
+            moments[steps_[i].events] = steps_[i].isReworded && steps_[i].parts.brief.empty();
+        }
+        return moments;
     }
 
     /// A text does not outlast the next turning point.
@@ -384,6 +397,7 @@ VideoScript clipOfStep(raft::Timeline& timeline, raft::EventIndex from, raft::Ev
     VideoNews news = *newsOf(timeline, from, to, true, {});
     if (to > from)
         addArrival(news, history, to - 1);
+    skipUntoldElections(news, history, {{to, false}});
     // What comes before the step's own command or election is left over from the step before.
     const auto begins = [&history](const News& each) {
         return (history.record(each.event).marks & (raft::mark::kClient | raft::mark::kElection)) != 0;

@@ -494,6 +494,24 @@ private:
         return text.empty() ? text : canvas_.words.say({QT_TRANSLATE_NOOP("text", "Blocked: %1"), {text}});
     }
 
+    /// "S2 → S3: 200 ms". Their dashed lanes have no room for that.
+    [[nodiscard]] std::string slowLinks() const {
+        std::vector<std::string> texts;
+        const auto add = [&](raft::ServerId from, const char* sign, raft::ServerId to, raft::Time latency) {
+            if (latency > 0)
+                texts.push_back(
+                    labelled(frame_.cluster.nameOf(from) + sign + frame_.cluster.nameOf(to),
+                             canvas_.words.say({QT_TRANSLATE_NOOP("text", "%1 ms"), {raft::milliseconds(latency)}}),
+                             canvas_.words));
+        };
+        for (const LinkFact& link : facts_.links) {
+            const bool isEven = link.up.latency == link.down.latency;
+            add(link.low, isEven ? " – " : " → ", link.high, link.up.latency);
+            add(link.high, " → ", link.low, isEven ? 0 : link.down.latency);
+        }
+        return raft::listOf(texts, " · ");
+    }
+
     /// A key has one sample for entries that are known to be committed, whether they are applied or not.
     [[nodiscard]] bool hasEntry(EntryState look) const {
         const auto isSo = [look](const EntryFact& each) {
@@ -583,6 +601,9 @@ private:
         if (const std::string links = blockedLinks();
             fits(links, {plain_.size, Weight::medium}, rows_.foot.right() - at.x))
             add({Subject::condition, 0, 0, 0}, links, Weight::medium, theme_.danger);
+        if (const std::string links = slowLinks();
+            fits(links, {plain_.size, Weight::medium}, rows_.foot.right() - at.x))
+            add({Subject::condition, 0, 0, 0}, links, Weight::medium, theme_.ink);
         if (frame_.hint.empty())
             add({Subject::hint, 0, 0, 0}, shownHint(facts_, frame_, words), Weight::medium, theme_.ink);
         if (!details_.nextIndex && !details_.matchIndex)
