@@ -189,6 +189,7 @@ raft::Scenario Document::recordingWithEnds() const {
 void Document::tickStep(const raft::Moment& moment, std::optional<bool> isShown) {
     const auto restore = [this] { return [this, state = story_] { story_ = state; }; };
     const auto undo = restore();
+    session_.reach(moment);
     story_.setTick(session_.timeline(), moment, isShown);
     session_.note({QT_TRANSLATE_NOOP("text", "choosing the steps to export"), undo, restore()});
 }

@@ -497,7 +497,20 @@ void Session::setBookmark(const QString& caption, const QString& notes) {
     changeStructure();
 }
 
+void Session::reach(const raft::Moment& moment) {
+    if (moment.branch != timeline_.branch() || moment.events <= timeline_.history().known())
+        return;
+    const raft::Moment before = timeline_.moment();
+    const bool isAtEnd = before.events == timeline_.history().known();
+    timeline_.seek(moment.events);
+    timeline_.conclude();
+    if (!isAtEnd)
+        timeline_.go(before);
+    move();
+}
+
 void Session::setCaptionAt(const raft::Moment& moment, const QString& caption) {
+    reach(moment);
     const raft::Bookmark* last = timeline_.tree().bookmarkAt(moment);
     raft::Bookmark bookmark =
         last && last->events == moment.events ? *last : raft::Bookmark{moment.branch, moment.events, {}};

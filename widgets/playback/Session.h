@@ -115,7 +115,10 @@ public:
     /// Sets a bookmark at the present moment, or changes the caption and the presenter's notes of the one already
     /// there.
     void setBookmark(const QString& caption, const QString& notes = {});
-    /// Gives any known moment a caption. An empty one removes the bookmark there, unless that has notes.
+    /// Computes the shown branch up to a moment that an export has looked ahead to. If the present moment was the end
+    /// of the run, it stays the end.
+    void reach(const raft::Moment& moment);
+    /// Gives any moment a caption. An empty one removes the bookmark there, unless that has notes.
     void setCaptionAt(const raft::Moment& moment, const QString& caption);
     /// Changes all captions automatically rather than as a user edit, for example to translate them.
     void changeCaptions(const std::function<void(std::string& caption)>& change);

@@ -175,6 +175,20 @@ TEST_F(EditingSteps, TheTitleBoxProposesTheTitleOfTheExport) {
               "A new election after a crash");
 }
 
+TEST_F(EditingSteps, StepsAfterTheMomentOfPausingCanBeEditedToo) {
+    electLeader();
+    chooseFromStage(scene::serverId(cluster().leader()), {qPrintable(QString("Stop S%1").arg(cluster().leader()))});
+    openSteps(ExportPurpose::paper);
+    const int last = list_->count() - 1;
+    const qsizetype proposed = ticked().size();
+    toggle(last);
+    EXPECT_EQ(ticked().size(), proposed - 1);
+    toggle(last);
+    reword(last, "Mine");
+    EXPECT_TRUE(ticked().contains("Mine"));
+    EXPECT_NE(cluster().leader(), 0U) << "the run has gone on to that step";
+}
+
 TEST_F(EditingSteps, AProposalIsNotRememberedAsAChoice) {
     actScene();
     key(Qt::Key_Left);
