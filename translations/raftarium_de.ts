@@ -31006,10 +31006,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Einige enthalten %1.</translation>
     </message>
     <message>
-        <source>Raft when servers and links fail</source>
-        <translation>Raft, wenn Server und Verbindungen ausfallen</translation>
-    </message>
-    <message>
         <source> of term </source>
         <extracomment>After &quot;Entry 2&quot; or &quot;5 entries&quot;, and before the number of a term</extracomment>
         <translation> aus Term </translation>
@@ -31613,6 +31609,83 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>only %1 running</source>
         <translation>nur %1 in Betrieb</translation>
+    </message>
+    <message>
+        <source>A majority is now %1 of %2.</source>
+        <translation>Eine Mehrheit sind jetzt %1 von %2.</translation>
+    </message>
+    <message>
+        <source>That was in time: no election timer has run out.</source>
+        <translation>Das war rechtzeitig: Kein Wahltimer ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>%1 is still cut off from the leader.</source>
+        <translation>%1 ist weiter vom Leader abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>The last term matters more than the length, and its log ends in term %1, not %2.</source>
+        <translation>Der letzte Term zählt mehr als die Länge, und sein Log endet in Term %1, nicht %2.</translation>
+    </message>
+    <message>
+        <source>The votes of term %1 had split.</source>
+        <translation>In Term %1 gab es ein Stimmenpatt.</translation>
+    </message>
+    <message>
+        <source>After a split vote, %1 wins term %2.</source>
+        <translation>Nach einem Stimmenpatt gewinnt %1 Term %2.</translation>
+    </message>
+    <message>
+        <source>a handover</source>
+        <translation>eine Übergabe</translation>
+    </message>
+    <message>
+        <source> handovers</source>
+        <translation> Übergaben</translation>
+    </message>
+    <message>
+        <source>a partition</source>
+        <translation>eine Partition</translation>
+    </message>
+    <message>
+        <source> partitions</source>
+        <translation> Partitionen</translation>
+    </message>
+    <message>
+        <source>a cut link</source>
+        <translation>eine getrennte Verbindung</translation>
+    </message>
+    <message>
+        <source> cut links</source>
+        <translation> getrennte Verbindungen</translation>
+    </message>
+    <message>
+        <source>a pause</source>
+        <translation>eine Pause</translation>
+    </message>
+    <message>
+        <source> pauses</source>
+        <translation> Pausen</translation>
+    </message>
+    <message>
+        <source>a crash</source>
+        <translation>ein Absturz</translation>
+    </message>
+    <message>
+        <source> crashes</source>
+        <translation> Abstürze</translation>
+    </message>
+    <message>
+        <source>Raft under faults: %1</source>
+        <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
+        <translation>Raft bei Störungen: %1</translation>
+    </message>
+    <message>
+        <source>A log&apos;s last term matters more than its length</source>
+        <translation>Der letzte Term eines Logs zählt mehr als seine Länge</translation>
+    </message>
+    <message>
+        <source>A short fault causes no election, but a long one does</source>
+        <translation>Eine kurze Störung löst keine Wahl aus, eine lange schon</translation>
     </message>
 </context>
 </TS>

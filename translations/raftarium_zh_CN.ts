@@ -30974,10 +30974,6 @@ Click to go to the event that wrote it.</source>
         <translation>其中一些带有 %1。</translation>
     </message>
     <message>
-        <source>Raft when servers and links fail</source>
-        <translation>服务器和链路都出故障时的 Raft</translation>
-    </message>
-    <message>
         <source> of term </source>
         <extracomment>After &quot;Entry 2&quot; or &quot;5 entries&quot;, and before the number of a term</extracomment>
         <translation> · 任期 </translation>
@@ -31581,6 +31577,83 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>only %1 running</source>
         <translation>仅 %1 台在运行</translation>
+    </message>
+    <message>
+        <source>A majority is now %1 of %2.</source>
+        <translation>现在多数派是 %2 台中的 %1 台。</translation>
+    </message>
+    <message>
+        <source>That was in time: no election timer has run out.</source>
+        <translation>这还来得及：没有选举计时器到期。</translation>
+    </message>
+    <message>
+        <source>%1 is still cut off from the leader.</source>
+        <translation>%1 仍与领导者隔开。</translation>
+    </message>
+    <message>
+        <source>The last term matters more than the length, and its log ends in term %1, not %2.</source>
+        <translation>最后的任期比长度更重要，而它的日志止于任期 %1，不是 %2。</translation>
+    </message>
+    <message>
+        <source>The votes of term %1 had split.</source>
+        <translation>任期 %1 的选票被瓜分了。</translation>
+    </message>
+    <message>
+        <source>After a split vote, %1 wins term %2.</source>
+        <translation>一次选票瓜分之后，%1 赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>a handover</source>
+        <translation>一次交接</translation>
+    </message>
+    <message>
+        <source> handovers</source>
+        <translation> 次交接</translation>
+    </message>
+    <message>
+        <source>a partition</source>
+        <translation>一次分区</translation>
+    </message>
+    <message>
+        <source> partitions</source>
+        <translation> 次分区</translation>
+    </message>
+    <message>
+        <source>a cut link</source>
+        <translation>一条断开的链路</translation>
+    </message>
+    <message>
+        <source> cut links</source>
+        <translation> 条断开的链路</translation>
+    </message>
+    <message>
+        <source>a pause</source>
+        <translation>一次暂停</translation>
+    </message>
+    <message>
+        <source> pauses</source>
+        <translation> 次暂停</translation>
+    </message>
+    <message>
+        <source>a crash</source>
+        <translation>一次崩溃</translation>
+    </message>
+    <message>
+        <source> crashes</source>
+        <translation> 次崩溃</translation>
+    </message>
+    <message>
+        <source>Raft under faults: %1</source>
+        <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
+        <translation>故障下的 Raft：%1</translation>
+    </message>
+    <message>
+        <source>A log&apos;s last term matters more than its length</source>
+        <translation>日志最后的任期比长度更重要</translation>
+    </message>
+    <message>
+        <source>A short fault causes no election, but a long one does</source>
+        <translation>短暂的故障不会引起选举，长时间的才会</translation>
     </message>
 </context>
 </TS>

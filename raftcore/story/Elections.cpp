@@ -173,7 +173,8 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
         termBefore_ = std::exchange(term_, term);
         candidates_ = {};
         candidates_.insert(id);
-        isDefeatTold_ = isSplit_ = false;
+        wasSplit_ = std::exchange(isSplit_, false);
+        isDefeatTold_ = false;
     }
 }
 
@@ -251,6 +252,10 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
         lackedBy(telling.state().persistent.log, telling.cluster.server(*ahead.begin()).persistent.log);
     if (!lacked.empty())
         addSentences(text, {kLacks, {telling.name(), commandNames(lacked)}});
+    // Otherwise the picture would suggest that the longer log wins.
+    if (const LogEnd own = endOf(candidate), other = endOf(telling.cluster.server(*ahead.begin()));
+        own.index >= other.index && own.term < other.term)
+        addSentences(text, {kEndsInOlderTerm, {number(own.term), number(other.term)}});
     telling.tell(StoryKind::noWinner, std::move(text), serversWith(telling.host->id(), ahead), lacked);
 }
 
@@ -335,7 +340,7 @@ void Elections::win(const Telling& telling, const Seen& before) {
                           {telling.cluster.nameOf(other.id()), number(term)}});
     }
     if (term == term_ && knowsAttempts_ && attempts_ > 1)
-        addSentences(text, attempts_ == 2 ? Text(kNoWinnerBefore, {number(termBefore_)})
+        addSentences(text, attempts_ == 2 ? Text(wasSplit_ ? kSplitBefore : kNoWinnerBefore, {number(termBefore_)})
                                           : Text(kNoWinnersBefore, {number(attempts_ - 1)}));
     telling.tell(StoryKind::leader, std::move(text), serversWith(state.id, voters));
     crashedLeader_ = 0;

@@ -57,6 +57,8 @@ private:
     /// Whether it has said why the latest attempt fails, and whether that was a split vote.
     bool isDefeatTold_ = false;
     bool isSplit_ = false;
+    /// The same for the attempt before it.
+    bool wasSplit_ = false;
     bool isPreVoteTold_ = false;
     /// The servers that were said to reach no majority, or to be ignored.
     ServerSet hopeless_;

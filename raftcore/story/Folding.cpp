@@ -226,20 +226,22 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
 /// Elections without a winner explain why a term is skipped. They come before the victory, unless they are told.
 void placeFailedElections(Text& victory, bool areTold) {
     const auto failed = std::find_if(victory.next.begin(), victory.next.end(), [](const Text& each) {
-        return each.source == kNoWinnerBefore || each.source == kNoWinnersBefore;
+        return each.source == kNoWinnerBefore || each.source == kSplitBefore || each.source == kNoWinnersBefore;
     });
     if (failed == victory.next.end() || !isVictory(victory))
         return;
     // One step tells only one of them.
     const Text failures = *failed;
     victory.next.erase(failed);
-    if (areTold && failures.source == kNoWinnerBefore)
+    if (areTold && failures.source != kNoWinnersBefore)
         return;
     // A single vote is what the election has turned on.
     if (victory.source == kWinsWithVote || victory.source == kTimesOutWithVote)
         victory.next.insert(victory.next.begin(),
                             {QT_TRANSLATE_NOOP("text", "The vote of %1 decides."), {victory.arguments.back()}});
-    victory.source = failures.source == kNoWinnerBefore ? kWinsAfterFailure : kWinsAfterFailures;
+    victory.source = failures.source == kSplitBefore      ? kWinsAfterSplit
+                     : failures.source == kNoWinnerBefore ? kWinsAfterFailure
+                                                          : kWinsAfterFailures;
     victory.arguments.back() = failures.arguments.front();
 }
 

@@ -17,6 +17,7 @@ Members::Members(const Cluster& start) : searched_(start.committed().lastIndex()
     }
 }
 
+static constexpr const char* kMajorityIsNow = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2.");
 static constexpr const char* kChangeRefused = QT_TRANSLATE_NOOP("text", "%1 refuses the change.");
 static constexpr auto kChangeRefusals = std::to_array<std::pair<ChangeRefusal, const char*>>({
     {ChangeRefusal::pending,
@@ -167,6 +168,9 @@ void Members::followCommits(const Telling& telling) {
             addSentences(text,
                          counted(gone.size(), QT_TRANSLATE_NOOP("text", "%1 is removed."),
                                  QT_TRANSLATE_NOOP("text", "%1 are removed."), {serverNames(gone, telling.cluster)}));
+        if (const std::size_t earlier = (before.outgoing.empty() ? before.voters : before.outgoing).size();
+            earlier != next->voters.size() && next->voters.size() > 1)
+            addSentences(text, {kMajorityIsNow, {number(next->votesNeeded()), number(next->voters.size())}});
         telling.tell(StoryKind::configuration, std::move(text), serversWith(0, next->voters));
     }
     searched_ = log.lastIndex();

@@ -3,7 +3,7 @@
 
 namespace raft::story {
 
-static std::string enumerated(const std::vector<std::string>& names) {
+std::string enumerated(const std::vector<std::string>& names) {
     std::string text;
     for (std::size_t i = 0; i < names.size(); ++i) {
         if (i > 0)

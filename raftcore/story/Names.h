@@ -44,6 +44,9 @@ inline constexpr const char* kCanStillElect =
     QT_TRANSLATE_NOOP("text", "A majority is left, and can still elect a leader.");
 inline constexpr const char* kHearsOfHigherTerm =
     QT_TRANSLATE_NOOP("text", "%1 hears of a higher term, and steps down.");
+inline constexpr const char* kBackInTime =
+    QT_TRANSLATE_NOOP("text", "That was in time: no election timer has run out.");
+inline constexpr const char* kIsStillCutOff = QT_TRANSLATE_NOOP("text", "%1 is still cut off from the leader.");
 inline constexpr const char* kCanElectAgain = QT_TRANSLATE_NOOP("text", "A majority can elect a leader again.");
 inline constexpr const char* kHasCaughtUp = QT_TRANSLATE_NOOP("text", "%1 has caught up: it got %2.");
 inline constexpr const char* kCopiesOnlyTo =
@@ -91,6 +94,10 @@ inline constexpr const char* kHasVoted =
     QT_TRANSLATE_NOOP("text", "%1 gives %2 no vote, because it has voted for %3 in this term.");
 inline constexpr const char* kRemembersVote =
     QT_TRANSLATE_NOOP("text", "Its disk has kept that vote through the crash.");
+inline constexpr const char* kEndsInOlderTerm =
+    QT_TRANSLATE_NOOP("text", "The last term matters more than the length, and its log ends in term %1, not %2.");
+inline constexpr const char* kSplitBefore = QT_TRANSLATE_NOOP("text", "The votes of term %1 had split.");
+inline constexpr const char* kWinsAfterSplit = QT_TRANSLATE_NOOP("text", "After a split vote, %1 wins term %2.");
 inline constexpr const char* kNoWinnerBefore = QT_TRANSLATE_NOOP("text", "Term %1 had no winner.");
 //: The number is 2 or more
 inline constexpr const char* kNoWinnersBefore = QT_TRANSLATE_NOOP("text", "%1 earlier elections had no winner.");
@@ -129,6 +136,8 @@ inline bool says(const Text& text, const char* sentence) {
                                                   [sentence](const Text& each) { return says(each, sentence); });
 }
 
+/// "a, b and c".
+std::string enumerated(const std::vector<std::string>& names);
 /// "S1, S4 and S5". Of very many, it gives only the number.
 std::string serverNames(const ServerSet& servers, const Cluster& cluster);
 

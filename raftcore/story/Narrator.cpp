@@ -208,6 +208,35 @@ static bool isOutsider(const Cluster& cluster, ServerId id) {
     return isKnown;
 }
 
+/// A leader that was out of reach stays only because nobody has timed out meanwhile.
+static Text backInTimeText(const Telling& telling, Prospect now) {
+    const Cluster& cluster = telling.cluster;
+    if (now != Prospect::leaderHasMajority)
+        return {};
+    const ServerState& leader = cluster.server(cluster.leader());
+    const auto* resume = telling.event.action->as<action::Resume>();
+    const auto stillFollows = [&leader](const Host& host) {
+        const ServerState& state = host.server.state();
+        return !host.isActive() || state.id == leader.id ||
+               (state.role == Role::follower && state.leader == leader.id &&
+                state.persistent.currentTerm == leader.persistent.currentTerm);
+    };
+    const bool isLeaderBack = resume ? resume->server == leader.id : telling.event.action->is<action::HealAll>();
+    if (!isLeaderBack || cluster.timing().electionTimers != TimerMode::automatic ||
+        !std::all_of(cluster.hosts().begin(), cluster.hosts().end(), stillFollows))
+        return {};
+    return kBackInTime;
+}
+
+static Text stillCutOffText(const Telling& telling, Prospect now) {
+    const Cluster& cluster = telling.cluster;
+    if (now != Prospect::leaderHasMajority || !telling.host ||
+        !telling.event.action->is<action::Restart, action::Resume>() ||
+        !cluster.network().isCut(cluster.leader(), telling.host->id()))
+        return {};
+    return {kIsStillCutOff, {telling.name()}};
+}
+
 /// What a fault or a restart means if the cluster stays in the trouble that it was in.
 static Text lastingTroubleText(const Cluster& cluster, Prospect prospect, bool isFault, bool wasReplaceable) {
     if (prospect == Prospect::electionPossible)
@@ -253,11 +282,13 @@ void Narrator::observeAction(const Telling& telling) {
                                   {telling.cluster.nameOf(stop->server)}});
     } else if (changesLinks && (now != prospect_ || isHarmless) && now != Prospect::unknown) {
         addSentences(step->text, prospectText(telling.cluster, now, prospect_));
+        addSentences(step->text, isFault ? Text() : backInTimeText(telling, now));
         addSentences(step->text, uncountedText(telling.cluster));
         addSentences(step->text, isHarmless ? deafFollowerText(telling) : Text());
         step->isMinor = false;
     } else if (changesLinks && !step->isMinor) {
         addSentences(step->text, lastingTroubleText(telling.cluster, now, isFault, isReplaceable_));
+        addSentences(step->text, stillCutOffText(telling, now));
     }
 }
 

@@ -117,6 +117,8 @@ static Text shortRefusalOf(const StoryStep& step) {
     for (const Text& each : step.text.next) {
         if (each.source == kLacks)
             addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so gets too few votes."), each.arguments});
+        else if (each.source == kEndsInOlderTerm)
+            addSentences(text, each);
     }
     return text;
 }
@@ -149,7 +151,8 @@ Text shortestTextOf(const StoryStep& step) {
         shortenVictory(text);
         const std::vector<Text> later = briefTextOf(step).next;
         const auto victory = std::find_if(later.begin(), later.end(), [](const Text& each) {
-            return each.source == kWins || each.source == kWinsAfterFailure || each.source == kWinsAfterFailures;
+            return each.source == kWins || each.source == kWinsAfterSplit || each.source == kWinsAfterFailure ||
+                   each.source == kWinsAfterFailures;
         });
         return victory == later.end() ? text : *victory;
     }
@@ -159,9 +162,10 @@ Text shortestTextOf(const StoryStep& step) {
     const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
     if (step.kind != Kind::action && !isSending)
         return {};
-    // The logs show these entries, so they need a word.
+    // The logs show these entries, so they need a word. So does an action that changes nothing after all.
     for (const Text& each : step.text.next) {
-        if (each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort)
+        if (each.source == kBackInTime || each.source == kIsStillCutOff || each.source == kFirstLearner ||
+            each.source == kFirstLearners || each.source == kBeginsJointInShort)
             addSentences(text, each);
     }
     return text;

@@ -8,6 +8,7 @@
 #include "raftcore/story/StepTexts.h"
 
 #include <algorithm>
+#include <functional>
 #include <span>
 
 namespace raft {
@@ -162,6 +163,27 @@ static Text titleOfTransfer(const Search& run) {
     return QT_TRANSLATE_NOOP("text", "A leader tries to hand over");
 }
 
+/// "Raft under faults: a partition and 2 crashes", for a run that no single lesson covers. It claims nothing but what
+/// was done.
+static Text titleOfFaults(const std::vector<Action>& actions) {
+    std::vector<std::string> faults;
+    const auto add = [&](bool (Action::*isOfKind)() const, const char* one, const char* several) {
+        const auto count =
+            static_cast<std::size_t>(std::count_if(actions.begin(), actions.end(), std::mem_fn(isOfKind)));
+        if (count > 0)
+            faults.push_back(count == 1 ? asWords(one) : number(count) + asWords(several));
+    };
+    add(&Action::is<action::Transfer>, QT_TRANSLATE_NOOP("text", "a handover"),
+        QT_TRANSLATE_NOOP("text", " handovers"));
+    add(&Action::is<action::Partition>, QT_TRANSLATE_NOOP("text", "a partition"),
+        QT_TRANSLATE_NOOP("text", " partitions"));
+    add(&Action::is<action::Cut>, QT_TRANSLATE_NOOP("text", "a cut link"), QT_TRANSLATE_NOOP("text", " cut links"));
+    add(&Action::is<action::Pause>, QT_TRANSLATE_NOOP("text", "a pause"), QT_TRANSLATE_NOOP("text", " pauses"));
+    add(&Action::is<action::Stop>, QT_TRANSLATE_NOOP("text", "a crash"), QT_TRANSLATE_NOOP("text", " crashes"));
+    //: Before a list such as "a partition and 2 crashes"
+    return {QT_TRANSLATE_NOOP("text", "Raft under faults: %1"), {story::enumerated(faults)}};
+}
+
 /// The rarer a thing is, the more likely the run was made for it. Empty if it has nothing rare.
 static Text titleOfRareThings(const Search& run, const std::vector<Action>& actions) {
     if (run.says(story::kLosesDisk))
@@ -193,8 +215,10 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "A learner gets the log, but does not count");
     if (const auto refusal = run.saying(story::kHasVoted); refusal != run.steps.end() && !refusal->text.next.empty())
         return QT_TRANSLATE_NOOP("text", "A vote survives a crash");
+    // One server is usually shut down after a handover. With more faults, that is only how the run begins.
     if (run.says(story::kTransfers))
-        return titleOfTransfer(run);
+        return std::count_if(actions.begin(), actions.end(), disturbs) > 1 ? titleOfFaults(actions)
+                                                                           : titleOfTransfer(run);
     const auto count = [&run](const char* sentence) {
         return std::count_if(run.steps.begin(), run.steps.end(),
                              [sentence](const StoryStep& each) { return story::says(each.text, sentence); });
@@ -213,6 +237,11 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return run.follows(run.first(StoryKind::snapshot), StoryKind::caughtUp)
                    ? QT_TRANSLATE_NOOP("text", "Catching up after a snapshot")
                    : QT_TRANSLATE_NOOP("text", "Snapshots in Raft");
+    const auto refusal = std::find_if(run.steps.begin(), run.steps.end(), [](const StoryStep& each) {
+        return story::says(each.text, story::kEndsInOlderTerm);
+    });
+    if (refusal != run.steps.end() && run.saying(story::kTimerRunsOut) < refusal)
+        return QT_TRANSLATE_NOOP("text", "A log's last term matters more than its length");
     if (run.has(StoryKind::lost))
         return QT_TRANSLATE_NOOP("text", "What is not committed can be lost");
     return {};
@@ -233,6 +262,17 @@ static bool isCommittedIn(std::span<const StoryStep> steps, const IndexedEntry& 
     return std::any_of(steps.begin(), steps.end(), [&command](const StoryStep& each) {
         return each.kind == StoryKind::committed && std::count(each.commands.begin(), each.commands.end(), command) > 0;
     });
+}
+
+/// After faults, a single `get` that is sent last only shows what has survived.
+static bool onlyChecksOutcome(const Search& run, const std::vector<Action>& actions) {
+    const auto reads = [](const Action& each) {
+        return each.is<action::Read>() ||
+               (each.is<action::Submit>() && each.as<action::Submit>()->command.kind == CommandKind::get);
+    };
+    return std::any_of(actions.begin(), actions.end(), disturbs) && !run.says(story::kAsksThroughLog) &&
+           std::find_if(actions.begin(), actions.end(), reads) == std::prev(actions.end()) &&
+           actions.back().is<action::Submit>();
 }
 
 static bool hasOnlyOneCut(const std::vector<Action>& actions) {
@@ -262,8 +302,7 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
         return QT_TRANSLATE_NOOP("text", "Each server has one vote in each term");
     const auto nextLeader = run.next(fault, StoryKind::leader);
     const auto noMajority = run.first(StoryKind::noMajority);
-    // After a crash, one read at the end only shows what has survived.
-    if (run.has(StoryKind::read) &&
+    if (run.has(StoryKind::read) && !onlyChecksOutcome(run, actions) &&
         (run.first(StoryKind::read) < nextLeader || run.saying(story::kCrashes) > nextLeader))
         return QT_TRANSLATE_NOOP("text", "Reading from a Raft cluster");
     if (const auto crash = std::find_if(steps.begin(), steps.end(), leavesOpen);
@@ -273,7 +312,7 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
     const bool waitsForMajority =
         noMajority < nextLeader && nextLeader != steps.end() && std::any_of(noMajority, nextLeader, isFault);
     if (hasMixedFaults(actions) && (!waitsForMajority || run.follows(noMajority, StoryKind::stepsDown)))
-        return QT_TRANSLATE_NOOP("text", "Raft when servers and links fail");
+        return titleOfFaults(actions);
     if (nextLeader != steps.end() && run.follows(std::next(nextLeader), StoryKind::leader) && hasOnlyOneCut(actions) &&
         !std::any_of(fault, steps.end(), isByHand))
         return QT_TRANSLATE_NOOP("text", "One cut link causes election after election");
@@ -285,6 +324,10 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
         return QT_TRANSLATE_NOOP("text", "No election without a majority");
     if (run.follows(run.next(nextLeader, StoryKind::repair), StoryKind::caughtUp))
         return QT_TRANSLATE_NOOP("text", "A new leader searches back to where the logs match");
+    if (nextLeader != steps.end() && std::any_of(fault, nextLeader, [](const StoryStep& each) {
+            return story::says(each.text, story::kBackInTime);
+        }))
+        return QT_TRANSLATE_NOOP("text", "A short fault causes no election, but a long one does");
     if (nextLeader != steps.end())
         return titleOfChange({leading, nextLeader});
     return titleOfOneTerm(run);

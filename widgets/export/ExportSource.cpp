@@ -73,16 +73,32 @@ static raft::Index widthOfLogs(const raft::Cluster& cluster, std::size_t gap) {
 
 raft::Index widthOfLogs(const raft::Cluster& cluster) { return widthOfLogs(cluster, 0); }
 
-/// Whether the ring would show only the ends of the logs, while rows have room for them whole.
-static bool outgrowsRing(const raft::Cluster& end) {
-    constexpr std::size_t kMostRows = 7;
-    constexpr raft::Index kLongestRow = 16;
+/// Whether the ring would show only the ends of the logs.
+static bool outgrowsRing(const raft::Cluster& cluster) {
     constexpr raft::Index kMostBesideDisc = 2;
     const auto isLong = [](const raft::Host& host) {
         return host.server.state().persistent.log.lastIndex() > kMostBesideDisc;
     };
-    return end.clients().empty() && end.hosts().size() <= kMostRows && widthOfLogs(end) <= kLongestRow &&
-           (std::ranges::any_of(end.hosts(), isLong) || widthOfLogs(end, 1) > (end.hosts().size() <= 3 ? 3U : 2U));
+    return std::ranges::any_of(cluster.hosts(), isLong) ||
+           widthOfLogs(cluster, 1) > (cluster.hosts().size() <= 3 ? 3U : 2U);
+}
+
+bool ExportSource::suitsRows() const {
+    constexpr std::size_t kMostRows = 7;
+    constexpr raft::Index kLongestRow = 16;
+    constexpr int kMostDeletions = 8;
+    const raft::BranchHistory& history = timeline_.history();
+    const raft::Cluster end = history.stateAfter(to_);
+    if (!end.clients().empty() || end.hosts().size() > kMostRows || widthOfLogs(end) > kLongestRow)
+        return false;
+    // A log is longest in the end, or just before it loses entries.
+    std::optional<raft::EventIndex> moment = to_;
+    for (int i = 0; i <= kMostDeletions && moment && *moment >= from_; ++i) {
+        if (outgrowsRing(history.stateAfter(*moment)))
+            return true;
+        moment = history.previous(*moment, {raft::mark::kDeleted});
+    }
+    return false;
 }
 
 std::vector<raft::ServerId> sidesTogether(const raft::Cluster& cluster) {
@@ -165,7 +181,7 @@ void ExportSource::takeView() {
     places_ = view.places;
     const bool wantsTable = settings_.parts && settings_.parts->contains(scene::Part::logs);
     const bool wantsRows = view.layout == scene::Layout::ring && !settings_.parts && from_ < to_ && tellsOwnStory() &&
-                           places_.empty() && outgrowsRing(timeline_.history().stateAfter(to_));
+                           places_.empty() && suitsRows();
     layout_ = settings_.layout.value_or(wantsTable  ? scene::Layout::ring
                                         : wantsRows ? scene::Layout::rows
                                                     : view.layout);

@@ -116,17 +116,28 @@ void letOutcomeEnd(const Story& story, raft::BranchId branch, ExportedSteps& ste
     standing.shortest.clear();
 }
 
-scene::StepParts partsOf(const raft::StoryStep& step) {
+/// `step` is one of `story`.
+scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const Story& proposed, bool isRoutine) {
     const scene::Words& words = pictureWords();
     const raft::StoryStep told = raft::forVideo(step);
-    scene::StepParts parts{.sending = words.say(raft::sendingOf(step)),
+    scene::StepParts parts{.isRoutine = isRoutine,
+                           .sending = words.say(raft::sendingOf(step)),
                            .stepDown = words.say(raft::stepDownOf(told)),
                            .brief = words.say(raft::briefTextOf(told)),
                            .shortest = words.say(raft::shortestTextOf(step))};
+    parts.onlyExplains =
+        (raft::isRefusedForItsLog(step) && parts.stepDown.empty()) || step.text.source == raft::story::kOfEarlierTerm;
     if (raft::leavesNoTrace(step))
         parts.shortest.clear();
     // That a command is sent is not the news then.
     if (step.kind == raft::StoryKind::stuck && step.text.source == raft::story::kSent)
+        parts.shortest = parts.brief;
+    // A first election or commit only sets the scene, and the title can say how it has ended.
+    if ((&step == &story.front() && step.kind == raft::StoryKind::leader) ||
+        (isRoutine && step.kind == raft::StoryKind::committed && step.event == proposed.front().event))
+        parts.shortest.clear();
+    // The outcome stays longest, and whole.
+    if (step.event == proposed.back().event)
         parts.shortest = parts.brief;
     return parts;
 }
@@ -150,16 +161,18 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     Story unaided = proposed;
     if (use == StepsFor::figure)
         shortenForFigure(unaided, kept, {}, mostPanelsOf(source, branch));
-    for (const ExportedStep& caption : steps)
-        kept.insert(caption.moment.events - 1);
     // Other words for a step must not take another step's panel away.
     const auto rewords = [&story](const ExportedStep& caption) {
         return std::ranges::count(story, caption.moment.events - 1, &raft::StoryStep::event) > 0;
     };
-    if (std::ranges::all_of(steps, rewords))
+    if (std::ranges::all_of(steps, rewords)) {
         proposed = std::move(unaided);
-    else if (use == StepsFor::figure)
-        shortenForFigure(proposed, kept, steps, mostPanelsOf(source, branch));
+    } else {
+        for (const ExportedStep& caption : steps)
+            kept.insert(caption.moment.events - 1);
+        if (use == StepsFor::figure)
+            shortenForFigure(proposed, kept, steps, mostPanelsOf(source, branch));
+    }
     std::map<raft::EventIndex, std::size_t> ranks;
     if (endsTwice(proposed, kept) && !skipsToEnd(proposed, story)) {
         ranks[proposed.back().event] = 1;
@@ -171,22 +184,17 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     for (const raft::StoryStep& step : story) {
         const raft::Moment moment{branch, step.event + 1, 0};
         auto listed = std::ranges::find(steps, moment, &ExportedStep::moment);
+        const bool isProposed = proposes && ranks.contains(step.event);
+        const std::string text = wordsOf(use == StepsFor::video ? raft::forVideo(step).text : step.text, step,
+                                         source.timeline().history(branch));
+        scene::StepParts parts = partsOf(step, story, proposed, !needed.contains(step.event));
+        parts.rank = isProposed ? ranks[step.event] : 0;
         if (listed == steps.end()) {
-            const raft::Text text = use == StepsFor::video ? raft::forVideo(step).text : step.text;
-            listed = steps.insert(listed, {moment, wordsOf(text, step, source.timeline().history(branch))});
-            listed->isProposed = proposes && ranks.contains(step.event);
-            scene::StepParts& parts = listed->parts = partsOf(step);
-            parts.rank = listed->isProposed ? ranks[step.event] : 0;
-            parts.isRoutine = !needed.contains(step.event);
-            // A first election or commit only sets the scene, and the title can say how it has ended.
-            if ((&step == &story.front() && step.kind == raft::StoryKind::leader) ||
-                (parts.isRoutine && step.kind == raft::StoryKind::committed && step.event == proposed.front().event))
-                parts.shortest.clear();
-            // The outcome stays longest, and whole.
-            if (listed->isProposed && step.event == proposed.back().event)
-                parts.shortest = parts.brief;
+            listed = steps.insert(
+                listed, {.moment = moment, .text = text, .isProposed = isProposed, .parts = std::move(parts)});
         } else if (proposes) {
-            listed->parts = partsOf(step);
+            listed->parts = std::move(parts);
+            listed->parts.original = text;
             // One more panel could make all of them narrower, so it stays the beginning of the next one's text.
             listed->isProposed = use != StepsFor::figure || ranks.contains(step.event) || !step.isAction();
         }

@@ -135,8 +135,9 @@ private:
             if (listing(*each).isCaption)
                 said = raft::sideBySide(raft::sideBySide(said, pictureWords().say(std::exchange(text, {}))),
                                         listing(*each).text);
-            else
-                raft::addSentences(text, raft::mentionOf(*each, step, named.size() == 1));
+            else if (const raft::Text mention = raft::mentionOf(*each, step, named.size() == 1);
+                     mention != raft::firstSentenceOf(step.text))
+                raft::addSentences(text, mention);
         }
         if (listing(step).isCaption) {
             listing(step).text = raft::sideBySide(pictureWords().say(text), listing(step).text);
@@ -151,7 +152,10 @@ private:
         for (const raft::StoryStep* each : named) {
             ExportedStep& listed = listing(*each);
             listed.text = pictureWords().say(raft::mentionOf(*each, next, false));
-            listed.parts = {.rank = 1, .isRoutine = true, .shortest = raft::leavesNoTrace(*each) ? "" : listed.text};
+            listed.parts = {.rank = 1,
+                            .isRoutine = true,
+                            .shortest = raft::leavesNoTrace(*each) ? "" : listed.text,
+                            .onlyExplains = listed.parts.onlyExplains};
             listed.isProposed = true;
         }
     }

@@ -32,12 +32,12 @@ TEST_F(MixedScenes, RivalsAreOnlyNamedIfTheyAskInOneTerm) {
             const std::string& text = video.texts[video.frames[i].text - 1].main;
             if (video.frames[i].text == video.frames[i - 1].text || text.find("compete") == std::string::npos)
                 continue;
-            const raft::EventIndex first = video.frames[i].events - 1;
+            const raft::EventIndex first = history().previous(video.frames[i].events, {raft::mark::kElection}).value();
             std::set<std::string> asking;
             const auto termAt = [this](raft::EventIndex event) {
                 return history().stateAfter(event + 1).server(history().record(event).server).persistent.currentTerm;
             };
-            for (raft::EventIndex event = first; event < video.to; ++event) {
+            for (raft::EventIndex event = 0; event < video.to; ++event) {
                 if ((history().record(event).marks & raft::mark::kElection) != 0 && termAt(event) == termAt(first))
                     asking.insert("S" + std::to_string(history().record(event).server));
             }
@@ -186,6 +186,65 @@ TEST_F(MixedScenes, AFigureGivesTheLatencyOfASlowLink) {
     settings_.paper = QSizeF(kPage, 0);
     act(R"({"at": 300, "do": "setTiming", "from": 3, "to": 1, "latency": [80, 80]}, )" + write(400, "x=1"), 60);
     EXPECT_TRUE(has(wordsOfFigure(), "S3 → S1: 80 ms"));
+}
+
+TEST_F(MixedScenes, RewordingOneStepLeavesTheVideosOtherTextsAlone) {
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(100); ++seed) {
+        open(tests::randomScene(seed));
+        const std::vector<scene::ScriptStep> before = gif().steps;
+        const ExportedSteps shown = steps();
+        const raft::EventIndex events = shown[shown.size() / 2].moment.events;
+        if (std::ranges::count(before, events, &scene::ScriptStep::events) == 0)
+            continue;
+        raft::Scenario captioned = run_;
+        captioned.bookmarks = {
+            {"main", events, "This is what I have to say about it, and it takes a while to say it."}};
+        open(raft::withStory(captioned, {true}));
+        const Texts after = textsOfGif();
+        // The last text can end with a sentence about the whole run.
+        for (const scene::ScriptStep& step : std::span(before).first(before.size() - 1))
+            EXPECT_TRUE(step.events == events || has(after, step.text.whole()))
+                << "seed " << seed << ": " << step.text.whole();
+    }
+}
+
+TEST_F(MixedScenes, AFaultThatEndsBeforeAnyTimeoutIsSaidToDoSo) {
+    const std::string cut = R"({"at": 255, "do": "partition", "groups": [[3]]}, )";
+    act(cut + R"({"at": 307, "do": "healAll"})", 50, 4);
+    EXPECT_TRUE(has(texts(), "no election timer has run out"));
+    act(cut + R"({"at": 900, "do": "healAll"})", 150, 4);
+    EXPECT_FALSE(has(texts(), "no election timer has run out"));
+}
+
+TEST_F(MixedScenes, AServerThatRestartsBehindAPartitionIsStillCutOff) {
+    act(R"({"at": 300, "do": "partition", "groups": [[1]]}, {"do": "stop", "server": 1}, {"at": 400, "do": "restart", "server": 1})",
+        50);
+    EXPECT_TRUE(has({stepWith("S1 restarts").text}, "still cut off from the leader"));
+}
+
+TEST_F(MixedScenes, ALongerLogThatLosesIsDrawnWholeAndExplained) {
+    act(R"({"at": 292, "do": "partition", "groups": [[3]]}, )" + write(293, "seat=ann") + ", " +
+            write(294, "seat=bob") +
+            R"(, {"at": 337, "do": "stop", "server": 3}, {"do": "healAll"}, {"do": "timeout", "server": 2}, )" +
+            write(412, "seat=cy") +
+            R"(, {"at": 530, "do": "stop", "server": 2}, {"at": 562, "do": "restart", "server": 3}, {"do": "timeout", "server": 3},
+           {"at": 568, "do": "timeout", "server": 3})",
+        90);
+    EXPECT_EQ(source_->layout(), scene::Layout::rows);
+    EXPECT_TRUE(has(texts(), "its log ends in term 1, not 2.")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(StepsFor::figure), "runs out. The election timer of S3 runs out."));
+}
+
+TEST_F(MixedScenes, AChangeOfMembersSaysWhatAMajorityIsThen) {
+    act(R"({"at": 300, "do": "addServer", "server": 4})", 120, 3, R"({"jointConsensus": true})");
+    EXPECT_TRUE(has(texts(), "A majority is now 3 of 4."));
+}
+
+TEST_F(MixedScenes, AReadThatOnlyChecksTheOutcomeIsNotTheTitle) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, )" + write(400, "x=1") +
+            R"(, {"at": 600, "do": "restart", "server": 1}, )" + write(800, "get x"),
+        90);
+    EXPECT_EQ(source_->title(), "No commit without a majority");
 }
 
 } // namespace raftarium

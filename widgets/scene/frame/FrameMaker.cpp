@@ -224,6 +224,9 @@ static void addOtherCopies(const raft::Event& last, const raft::Cluster& cluster
     if (!last.reason(raft::Reason::entriesAppended) || copy.cause >= cluster.eventCount() ||
         (history.record(copy.cause).marks & raft::mark::kClient) == 0)
         return;
+    // A copy that has waited at a paused server arrives long after the others.
+    if (constexpr raft::Time kSoon = 50'000; last.record.time - history.record(copy.cause).time > kSoon)
+        return;
     std::vector<FigureArrow> others;
     for (const raft::InFlight& flight : book.at(copy.cause).event.sent) {
         if (flight.message->kind() == copy.message->kind() && flight.message->to != copy.message->to)

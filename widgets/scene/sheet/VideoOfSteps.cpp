@@ -62,7 +62,9 @@ int roundOf(Cut cut, const ScriptStep& step) {
     case Cut::step:
         break;
     }
-    return !parts.shortest.empty() ? 7 : parts.isRoutine ? 1 : 5;
+    if (parts.shortest.empty())
+        return parts.isRoutine ? 1 : 5;
+    return parts.onlyExplains ? 7 : 8;
 }
 
 class StepsScript {
@@ -94,7 +96,7 @@ public:
         findEnds();
         skipUntoldElections(news_, history_, textMoments());
         if (!plan_.speed)
-            fit();
+            fitAsProposed();
         arrange();
         giveTimes();
         VideoScript script{.frames = {}, .from = beats_.front().events, .to = beats_.back().events};
@@ -318,6 +320,29 @@ private:
                 step->cuts.insert(cut);
             hasGap = hasGap || step->has(Cut::step);
         }
+    }
+
+    /// Other words for one step must not change what is said of the others. So the cuts are those for the program's
+    /// own texts, unless the video has to have an exact length.
+    void fitAsProposed() {
+        std::vector<ScriptStep*> reworded;
+        for (ScriptStep& step : steps_) {
+            if (step.isReworded && !step.parts.original.empty() && plan_.shortest < plan_.longest)
+                reworded.push_back(&step);
+            else if (step.isReworded)
+                step.parts.rank = 0;
+        }
+        const auto swapTexts = [&reworded] {
+            for (ScriptStep* step : reworded) {
+                std::swap(step->text.main, step->parts.original);
+                step->isReworded = !step->isReworded;
+            }
+        };
+        swapTexts();
+        fit();
+        swapTexts();
+        for (ScriptStep* step : reworded)
+            std::erase_if(step->cuts, [](Cut each) { return each != Cut::aside; });
     }
 
     void giveTimes() {

@@ -28,8 +28,12 @@ struct StepParts {
     std::string stepDown{};
     /// The text without its details.
     std::string brief{};
-    /// The fewest words for a step that changes the picture for good; empty if it may vanish.
+    /// The fewest words for a step that must not vanish soon; empty for others.
     std::string shortest{};
+    /// Whether it only explains another step, and so goes before any that changes the picture.
+    bool onlyExplains = false;
+    /// The program's own text, if the author has reworded the step.
+    std::string original{};
 };
 
 /// What a step can lose where time is short.

@@ -163,7 +163,9 @@ RequestBox::RequestBox(const raft::Request& request, const raft::Cluster& cluste
     const std::optional<std::string> answer = answerTo(request, cluster, words);
     const bool isBare = form == Form::bare;
     lines_ = {isBare ? asked : words.say({QT_TRANSLATE_NOOP("text", "client: %1"), {asked}}),
-              !answer  ? words.say(QT_TRANSLATE_NOOP("text", "no answer"))
+              !answer  ? words.say(request.status == raft::RequestStatus::waiting
+                                       ? QT_TRANSLATE_NOOP("text", "no answer yet")
+                                       : QT_TRANSLATE_NOOP("text", "no answer"))
               : isBare ? "→ " + *answer
                        : words.say({QT_TRANSLATE_NOOP("text", "answer: %1"), {*answer}})};
     for (std::string& line : lines_)

@@ -231,6 +231,12 @@ Point placeOfLoss(const MessageFact& message, const StageFacts& facts, const Sta
     return beginningOf(whole, lengthUntilLost(whole, message, facts, layout)).back();
 }
 
+Point placeBeforeLoss(const DrawnMessage& drawn, const StageFacts& facts, const StageLayout& layout) {
+    const ArrowLine whole = lineOfArrow(*drawn.fact, facts, layout);
+    const double lost = lengthUntilLost(whole, *drawn.fact, facts, layout);
+    return beginningOf(whole, std::max(lost / 2, lost - drawn.reach - 1.5 * arrowHeadOf(layout))).back();
+}
+
 bool isWayBroken(const MessageFact& message, const StageFacts& facts) {
     return facts.sideOf(message.from) != facts.sideOf(message.to) ||
            std::any_of(facts.links.begin(), facts.links.end(), [&message](const LinkFact& each) {

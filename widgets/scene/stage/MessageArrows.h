@@ -31,6 +31,8 @@ void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const Sta
 
 /// Where the arrow of a lost message would end.
 Point placeOfLoss(const MessageFact& message, const StageFacts& facts, const StageLayout& layout);
+/// The last place on its way at which it does not cover that cross.
+Point placeBeforeLoss(const DrawnMessage& drawn, const StageFacts& facts, const StageLayout& layout);
 
 /// Whether a partition or a cut lies in the way of a message.
 bool isWayBroken(const MessageFact& message, const StageFacts& facts);

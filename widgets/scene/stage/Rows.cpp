@@ -236,7 +236,10 @@ private:
         const std::string term = canvas_.words.say({QT_TRANSLATE_NOOP("text", "term %1"), {number}});
         const std::string vote = voteWords(fact);
         // Without a line of its own, a follower's vote takes the place of its role.
-        const std::string role = fact.showsVote() && !hasVoteLine() ? vote : roleWord(fact, canvas_.words);
+        std::string role = fact.showsVote() && !hasVoteLine() ? vote : roleWord(fact, canvas_.words);
+        if (fact.role == RoleFact::preCandidate && fact.health == Health::running &&
+            !fits(role, font, end - rows_.labels.x))
+            role = "PreVote";
         Point at{rows_.labels.x, disc.y - apart};
         words_.show(serverId(fact.id));
         if (!rows_.areNamesInDiscs)

@@ -372,7 +372,11 @@ private:
             drawLoss(sketch, loss);
         for (const DrawnMessage& drawn : drawn_) {
             sketch.show(messageId(drawn.fact->id));
-            drawMessage(sketch, *drawn.fact, drawn.pose);
+            MessagePose pose = drawn.pose;
+            if (frame_.options.isRecording && !facts_.hasArrows && layout_.rows && !drawn.fact->isClients &&
+                drawn.fact->queued == 0 && drawn.count == 1 && isWayBroken(*drawn.fact, facts_))
+                pose.center = placeBeforeLoss(drawn, facts_, layout_);
+            drawMessage(sketch, *drawn.fact, pose);
             // In a recording, nobody can ask why it vanishes.
             if (frame_.options.isRecording && !facts_.hasArrows && !layout_.rows && !drawn.fact->isClients &&
                 drawn.fact->queued == 0 && frame_.cluster.network().isCut(drawn.fact->from, drawn.fact->to))
