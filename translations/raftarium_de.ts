@@ -28852,10 +28852,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Eine Antwort</translation>
     </message>
     <message>
-        <source>All messages</source>
-        <translation>Alle Nachrichten</translation>
-    </message>
-    <message>
         <source>Entries and heartbeats</source>
         <translation>Einträge und Heartbeats</translation>
     </message>
@@ -31686,6 +31682,26 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A short fault causes no election, but a long one does</source>
         <translation>Eine kurze Störung löst keine Wahl aus, eine lange schon</translation>
+    </message>
+    <message>
+        <source>That includes entry %1, but not yet the same command in entry %2.</source>
+        <translation>Dazu gehört Eintrag %1, aber noch nicht derselbe Befehl in Eintrag %2.</translation>
+    </message>
+    <message>
+        <source>So the command of entry %1 is executed a second time.</source>
+        <translation>Der Befehl aus Eintrag %1 wird also ein zweites Mal ausgeführt.</translation>
+    </message>
+    <message>
+        <source>%1 still hears the leader, but no longer counts for a majority.</source>
+        <translation>%1 hört den Leader noch, zählt aber nicht mehr für eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>an early timeout</source>
+        <translation>ein vorzeitiger Timeout</translation>
+    </message>
+    <message>
+        <source> early timeouts</source>
+        <translation> vorzeitige Timeouts</translation>
     </message>
 </context>
 </TS>

@@ -28820,10 +28820,6 @@ Click to go to the event that wrote it.</source>
         <translation>一个回复</translation>
     </message>
     <message>
-        <source>All messages</source>
-        <translation>所有消息</translation>
-    </message>
-    <message>
         <source>Entries and heartbeats</source>
         <translation>条目和心跳</translation>
     </message>
@@ -31654,6 +31650,26 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A short fault causes no election, but a long one does</source>
         <translation>短暂的故障不会引起选举，长时间的才会</translation>
+    </message>
+    <message>
+        <source>That includes entry %1, but not yet the same command in entry %2.</source>
+        <translation>这包括条目 %1，但还不包括条目 %2 中的同一条命令。</translation>
+    </message>
+    <message>
+        <source>So the command of entry %1 is executed a second time.</source>
+        <translation>于是条目 %1 的命令被执行了第二次。</translation>
+    </message>
+    <message>
+        <source>%1 still hears the leader, but no longer counts for a majority.</source>
+        <translation>%1 仍能收到领导者的消息，但不再计入多数派。</translation>
+    </message>
+    <message>
+        <source>an early timeout</source>
+        <translation>一次提前超时</translation>
+    </message>
+    <message>
+        <source> early timeouts</source>
+        <translation> 次提前超时</translation>
     </message>
 </context>
 </TS>

@@ -37,7 +37,7 @@ std::string messageWords(const Message& message) {
 /// All messages of a kind.
 std::string blockedWords(std::optional<MessageKind> kind) {
     if (!kind)
-        return asWords(QT_TRANSLATE_NOOP("text", "All messages"));
+        return asWords(QT_TRANSLATE_NOOP("text", "Messages"));
     if (kind == MessageKind::appendEntries)
         return asWords(QT_TRANSLATE_NOOP("text", "Entries and heartbeats"));
     if (kind == MessageKind::requestVote || kind == MessageKind::preVote)
@@ -223,7 +223,7 @@ private:
         if (const auto* partition = action_.as<action::Partition>())
             return tellPartition(*partition);
         if (action_.is<action::HealAll>())
-            return say(QT_TRANSLATE_NOOP("text", "The network heals."));
+            return say(kHeals);
         if (const auto* block = action_.as<action::Block>())
             return tellBlockade(block->blockade);
         return action_.is<action::Unblock>() &&

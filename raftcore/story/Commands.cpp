@@ -206,18 +206,21 @@ void Commands::noteDeletions(const Telling& telling, Index from) {
 /// A client gives each attempt its session's numbers.
 static bool isSameOrder(const Command& one, const Command& other) { return one.text() == other.text(); }
 
-/// Says that the leader's last command before this one is the same. Empty if it is not.
-static Text twinText(const Telling& telling, const IndexedEntry& command) {
+/// The same command can be the leader's last one, or one that is not committed yet. Others are no cause for confusion.
+Index Commands::twinOf(const Telling& telling, const IndexedEntry& command) const {
+    constexpr Index kFarthest = 8;
     const Log& log = telling.state().persistent.log;
-    Index index = command.index - 1;
-    while (log.has(index) && log.at(index).command() == nullptr && log.at(index).configuration() == nullptr)
-        --index;
     const Command& words = *command.entry.command();
-    if (!log.has(index) || !isCommandEntry(log.at(index)) || !words.isNamed() || words.kind == CommandKind::get ||
-        !isSameOrder(*log.at(index).command(), words))
-        return {};
-    return {QT_TRANSLATE_NOOP("text", "%1 has the same command as entry %2, and still appends it as entry %3."),
-            {telling.name(), number(index), number(command.index)}};
+    if (!words.isNamed() || words.kind == CommandKind::get)
+        return 0;
+    bool isLast = true;
+    for (Index index = command.index - 1; log.has(index) && index + kFarthest > command.index; --index) {
+        if (!isCommandEntry(log.at(index)))
+            continue;
+        if ((std::exchange(isLast, false) || index > committed_) && isSameOrder(*log.at(index).command(), words))
+            return index;
+    }
+    return 0;
 }
 
 void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, Open& open) {
@@ -252,8 +255,8 @@ void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, 
         addSentences(text, {open.awaited.empty() ? QT_TRANSLATE_NOOP("text", "%1 cannot commit that.") : kCopiesOnlyTo,
                             {telling.name(), serverNames(open.awaited, cluster)}});
         addSentences(text, shortfall);
-    } else if (isByHand) {
-        addSentences(text, twinText(telling, command));
+    } else if (open.twin = isByHand ? twinOf(telling, command) : 0; open.twin != 0) {
+        addSentences(text, {kAppendsTwin, {telling.name(), number(open.twin), number(command.index)}});
     }
     telling.tell(isStuck ? StoryKind::stuck : StoryKind::command, std::move(text), {id}, {command});
 }
@@ -498,6 +501,19 @@ static Text roleOfAbsentCopies(const Telling& telling) {
             {telling.name(), serverNames(absent, telling.cluster)}};
 }
 
+/// Says which of two equal commands is meant, if only one is among those just committed.
+Text Commands::twinsText(const std::vector<IndexedEntry>& committed) const {
+    for (const auto& [key, open] : open_) {
+        if (open.twin >= committed.front().index && open.twin <= committed.back().index)
+            return {QT_TRANSLATE_NOOP("text", "That includes entry %1, but not yet the same command in entry %2."),
+                    {number(open.twin), number(key.first)}};
+    }
+    const auto done = done_.find({committed.back().index, committed.back().entry.term});
+    if (done == done_.end() || done->second.twin == 0)
+        return {};
+    return {kExecutedAgain, {number(done->second.twin)}};
+}
+
 void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> commands, bool hasOldEntries,
                              Time since) {
     constexpr std::size_t kRemembered = 4;
@@ -514,6 +530,8 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
     if (areTwins)
 
         text = {QT_TRANSLATE_NOOP("text", "%1 is committed twice."), {commandNames({commands.front()})}};
+    else if (const Text twins = twinsText(commands); !twins.empty())
+        addSentences(text, twins);
     if (hasOldEntries && telling.isSound && !areTwins) {
         addSentences(
             text, QT_TRANSLATE_NOOP(

@@ -31,17 +31,19 @@ static void tellStepDown(const Telling& telling, Term led) {
     const Host* sender = telling.cluster.findHost(telling.sender());
     const bool isOldRequest =
         sender && telling.event.message->message->kind() == MessageKind::requestVote && leads(*sender);
-    // Nobody leads that term, so nothing else says where it comes from.
-    const bool isFromCandidate = sender && sender->server.state().role == Role::candidate;
+    // The step is about the sender too if that is a candidate.
+    ServerSet candidate;
+    if (sender && sender->server.state().role == Role::candidate)
+        candidate.insert(sender->id());
     if (telling.reason(Reason::quorumLost))
         telling.tellOfHost(StoryKind::stepsDown, kLosesQuorum);
     else if (telling.reason(Reason::leaderRemoved))
         telling.tellOfHost(StoryKind::stepsDown, kIsNoVoter);
     else if (term > led && telling.host->knows(part::kCurrentTerm) && isOldRequest)
         telling.tellOfHost(StoryKind::stepsDown, kHearsOfTermLate, {number(term)});
-    else if (term > led && telling.host->knows(part::kCurrentTerm) && isFromCandidate)
-        telling.tellOfHost(StoryKind::stepsDown, kHearsOfTermFrom,
-                           {number(term), telling.cluster.nameOf(sender->id())});
+    else if (term > led && telling.host->knows(part::kCurrentTerm) && sender)
+        telling.tellOfHost(StoryKind::stepsDown, kHearsOfTermFrom, {number(term), telling.cluster.nameOf(sender->id())})
+            .servers = serversWith(telling.host->id(), candidate);
     else if (term > led && telling.host->knows(part::kCurrentTerm))
         telling.tellOfHost(StoryKind::stepsDown, kHearsOfTerm, {number(term)});
     else if (telling.host->diskState == DiskState::full)

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 namespace raft::story {
 
@@ -63,6 +64,20 @@ Steps withoutAttempts(const Steps& steps) {
     }
     std::reverse(result.begin(), result.end());
     return result;
+}
+
+void takeBackFalseDefeats(Steps& steps) {
+    std::map<ServerId, StoryStep*> hopeless;
+    for (StoryStep& step : steps) {
+        if (step.text.source == kCannotWin)
+            hopeless[step.servers.front()] = &step;
+        const auto failed = step.kind == StoryKind::leader ? hopeless.find(step.servers.front()) : hopeless.end();
+        // Both texts have the term as their second argument.
+        if (failed == hopeless.end() || failed->second->text.arguments[1] != step.text.arguments[1])
+            continue;
+        failed->second->kind = StoryKind::election;
+        failed->second->text = {kAsksForVotes, failed->second->text.arguments};
+    }
 }
 
 Steps withoutRepeatedFailures(const Steps& steps) {

@@ -12,6 +12,8 @@ namespace raft::story {
 bool isAboutElections(const Steps& steps);
 /// Leaves out the attempts that led to a leader. Those stay that somebody has caused, or that fail because of a log.
 Steps withoutAttempts(const Steps& steps);
+/// "Cannot win" holds only until the next action. If the candidate wins that very term, it has just asked for votes.
+void takeBackFalseDefeats(Steps& steps);
 /// The story says after each action who cannot win. Once is enough, until the server has been in a won election.
 Steps withoutRepeatedFailures(const Steps& steps);
 /// "S1 and S2 ask for votes, but none of them can win."

@@ -214,7 +214,8 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
         const bool isPart =
             isRepair(run.back()) || (run.back().text.source == kOldLeaderRefused && next.kind == Kind::stepsDown);
         // A candidate that has just caught up begins something new.
-        return isPart && (next.text.source != kHearsOfTermFrom || run.back().kind != Kind::caughtUp) &&
+        return isPart &&
+               (next.kind != Kind::stepsDown || next.servers.size() == 1 || run.back().kind != Kind::caughtUp) &&
                (isRepair(next) || (next.kind == Kind::detail && next.text.source == kOldLeaderRefused)) &&
                next.time - run.back().time < kSoon && !(run.size() == 1 && run.front().kind == Kind::lost);
     };
@@ -332,7 +333,9 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names) {
                next.text.source == run.back().text.source && next.time - run.back().time < kQuickSuccession &&
                next.commands == run.back().commands;
     };
-    return mergedRuns(steps, continues, [&names](StepRun run) {
+    const auto firstCommit =
+        std::find_if(steps.begin(), steps.end(), [](const StoryStep& each) { return each.kind == Kind::committed; });
+    return mergedRuns(steps, continues, [&](StepRun run) {
         StoryStep all = unionOf(run, Kind::action);
         ServerSet servers;
         for (const ServerId id : all.servers)
@@ -342,7 +345,7 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names) {
         all.text = {isCrash ? kSeveralCrash : QT_TRANSLATE_NOOP("text", "%1 restart."), {subject}};
         if (!all.commands.empty())
             addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They lack %1."), {commandNames(all.commands)}});
-        else if (!isCrash)
+        else if (!isCrash && firstCommit != steps.end() && firstCommit->event < all.event)
             addSentences(
                 all.text,
                 QT_TRANSLATE_NOOP(
@@ -424,6 +427,18 @@ Steps withCutsAsOne(const Steps& steps, const Cluster& names) {
                 addSentences(all.text, aside);
         }
         return all;
+    });
+}
+
+/// To move a partition, people heal the network and split it again at the same moment.
+Steps withMovedPartitions(const Steps& steps) {
+    const auto continues = [](StepRun run, const StoryStep& next) {
+        return run.back().text.source == kHeals && next.text.source == kCutsOff && next.time == run.back().time;
+    };
+    return mergedRuns(steps, continues, [](StepRun run) {
+        StoryStep moved = run.back();
+        moved.text.source = kNowCutsOff;
+        return moved;
     });
 }
 
@@ -536,6 +551,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
     if (!std::all_of(steps.begin(), steps.end(), isMinor))
         std::erase_if(steps, isMinor);
+    takeBackFalseDefeats(steps);
     steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
     markRoutineEndsOfJoint(steps);
     const bool isSubject = isAboutElections(steps);
@@ -543,7 +559,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withLaterLeadersAsOne(steps);
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutShortWaits(steps, isPinned), end)));
     steps = withLossesAsOne(withCrashesAsOne(withRepairsAsOne(steps, end), end), end);
-    steps = withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(withCutsAsOne(steps, end))));
+    steps = withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(withCutsAsOne(withMovedPartitions(steps), end))));
     nameShutdowns(steps);
     return withTimeoutsAsOne(withArrivalsInCommits(steps, isPinned), end);
 }

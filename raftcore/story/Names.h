@@ -27,6 +27,8 @@ inline constexpr const char* kIsDropped = QT_TRANSLATE_NOOP("text", "%1 from %2 
 inline constexpr const char* kCutsOff = QT_TRANSLATE_NOOP("text", "The network splits, and cuts off %1.");
 inline constexpr const char* kGivesUpTransfer =
     QT_TRANSLATE_NOOP("text", "%1 gives up the transfer, and goes on leading.");
+inline constexpr const char* kNowCutsOff = QT_TRANSLATE_NOOP("text", "The network changes, and now cuts off %1.");
+inline constexpr const char* kHeals = QT_TRANSLATE_NOOP("text", "The network heals.");
 inline constexpr const char* kLinkIsCut = QT_TRANSLATE_NOOP("text", "The link between %1 and %2 is cut.");
 inline constexpr const char* kIsCutOneWay = QT_TRANSLATE_NOOP("text", "Messages from %1 no longer get to %2.");
 inline constexpr const char* kNewVoters = QT_TRANSLATE_NOOP("text", "The voters are to be %1.");
@@ -112,6 +114,10 @@ inline constexpr const char* kCannotCommit =
 inline constexpr const char* kOfEarlierTerm =
     QT_TRANSLATE_NOOP("text", "%1 of %2 servers hold %3, but it is from an earlier term.");
 inline constexpr const char* kHasNoAnswer = QT_TRANSLATE_NOOP("text", "The client gets no answer.");
+inline constexpr const char* kAppendsTwin =
+    QT_TRANSLATE_NOOP("text", "%1 has the same command as entry %2, and still appends it as entry %3.");
+inline constexpr const char* kExecutedAgain =
+    QT_TRANSLATE_NOOP("text", "So the command of entry %1 is executed a second time.");
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
 inline constexpr const char* kOldLeaderRefused =
     QT_TRANSLATE_NOOP("text", "%1 refuses a message of %2, because its own term is higher.");

@@ -228,6 +228,20 @@ static Text backInTimeText(const Telling& telling, Prospect now) {
     return kBackInTime;
 }
 
+/// Nothing in a picture shows a follower whose messages are blocked, and nothing happens to it.
+static Text muteFollowerText(const Telling& telling) {
+    const Cluster& cluster = telling.cluster;
+    const auto* block = telling.event.action->as<action::Block>();
+    const ServerId id = block ? block->blockade.from : 0;
+    const Host* host = cluster.findHost(id);
+    if (!host || !host->isActive() || id == cluster.leader() ||
+        !explaining::passes(cluster, MessageKind::appendEntries, cluster.leader(), id) ||
+        explaining::passes(cluster, MessageKind::appendEntriesReply, id, cluster.leader()))
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "%1 still hears the leader, but no longer counts for a majority."),
+            {cluster.nameOf(id)}};
+}
+
 static Text stillCutOffText(const Telling& telling, Prospect now) {
     const Cluster& cluster = telling.cluster;
     if (now != Prospect::leaderHasMajority || !telling.host ||
@@ -259,7 +273,7 @@ void Narrator::observeAction(const Telling& telling) {
     if (!step)
         return;
     if (step->text.source == kCutsOff && wasDivided)
-        step->text.source = QT_TRANSLATE_NOOP("text", "The network changes, and now cuts off %1.");
+        step->text.source = kNowCutsOff;
     if (isFault || (marks & (mark::kStart | mark::kHeal)) != 0)
         elections_.forgetFailures();
     if ((marks & mark::kHeal) != 0)
@@ -289,6 +303,8 @@ void Narrator::observeAction(const Telling& telling) {
     } else if (changesLinks && !step->isMinor) {
         addSentences(step->text, lastingTroubleText(telling.cluster, now, isFault, isReplaceable_));
         addSentences(step->text, stillCutOffText(telling, now));
+    } else if (changesLinks && now == Prospect::leaderHasMajority) {
+        addSentences(step->text, muteFollowerText(telling));
     }
 }
 

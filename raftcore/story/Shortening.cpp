@@ -94,6 +94,7 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
     std::vector<int> all;
     std::optional<std::size_t> lastOutcome;
     bool awaitsOutcome = false;
+    std::vector<IndexedEntry> stuck;
     for (const StoryStep& step : steps) {
         int own = lastOutcome                   ? importanceOf(step)
                   : step.kind == Kind::election ? kBeginsScene
@@ -103,6 +104,12 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
         if (awaitsOutcome && lastOutcome && step.isOutcome() && step.kind != Kind::configuration &&
             step.text.source != kEndsJoint)
             own = std::max(own, kAnswersAction);
+        // What becomes of a command that was stuck matters as much as its loss would.
+        if (step.kind == Kind::stuck)
+            stuck = step.commands;
+        else if (step.kind == Kind::committed && std::find_first_of(stuck.begin(), stuck.end(), step.commands.begin(),
+                                                                    step.commands.end()) != stuck.end())
+            own = std::max(own, importanceOf(Kind::lost));
         awaitsOutcome = step.kind == Kind::action || (awaitsOutcome && !step.isOutcome());
         lastOutcome = step.isOutcome() ? std::optional(all.size()) : lastOutcome;
         all.push_back(kept.contains(step.event) ? kIsKept : own);

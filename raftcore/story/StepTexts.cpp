@@ -126,8 +126,9 @@ static Text shortRefusalOf(const StoryStep& step) {
 Text shortestTextOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
     // A leader that has removed itself steps down with the commit.
-    if (step.kind == Kind::lost || text.source == kAsksThroughLog || text.source == kLosesQuorum ||
-        text.source == kChangeCommitted || text.source == kGoesOn || text.source == kGoesOnLong ||
+    if (step.kind == Kind::lost || says(step.text, kAppendsTwin) || says(step.text, kExecutedAgain) ||
+        text.source == kAsksThroughLog || text.source == kLosesQuorum || text.source == kChangeCommitted ||
+        text.source == kGoesOn || text.source == kGoesOnLong ||
         std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
@@ -156,8 +157,9 @@ Text shortestTextOf(const StoryStep& step) {
         });
         return victory == later.end() ? text : *victory;
     }
-    // A crown must not vanish without a word, or without its cause.
-    if (step.kind == Kind::stepsDown || text.source == kAsksThoughRemoved || !stepDownOf(step).empty())
+    // A crown must not vanish without a word or without its cause, and a log must not grow without one.
+    if (step.kind == Kind::stepsDown || step.kind == Kind::caughtUp || text.source == kAsksThoughRemoved ||
+        !stepDownOf(step).empty())
         return text;
     const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
     if (step.kind != Kind::action && !isSending)

@@ -167,9 +167,10 @@ static Text titleOfTransfer(const Search& run) {
 /// was done.
 static Text titleOfFaults(const std::vector<Action>& actions) {
     std::vector<std::string> faults;
+    // A timeout at the start only chooses the first leader.
+    const auto first = std::find_if_not(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Timeout>));
     const auto add = [&](bool (Action::*isOfKind)() const, const char* one, const char* several) {
-        const auto count =
-            static_cast<std::size_t>(std::count_if(actions.begin(), actions.end(), std::mem_fn(isOfKind)));
+        const auto count = static_cast<std::size_t>(std::count_if(first, actions.end(), std::mem_fn(isOfKind)));
         if (count > 0)
             faults.push_back(count == 1 ? asWords(one) : number(count) + asWords(several));
     };
@@ -180,6 +181,8 @@ static Text titleOfFaults(const std::vector<Action>& actions) {
     add(&Action::is<action::Cut>, QT_TRANSLATE_NOOP("text", "a cut link"), QT_TRANSLATE_NOOP("text", " cut links"));
     add(&Action::is<action::Pause>, QT_TRANSLATE_NOOP("text", "a pause"), QT_TRANSLATE_NOOP("text", " pauses"));
     add(&Action::is<action::Stop>, QT_TRANSLATE_NOOP("text", "a crash"), QT_TRANSLATE_NOOP("text", " crashes"));
+    add(&Action::is<action::Timeout>, QT_TRANSLATE_NOOP("text", "an early timeout"),
+        QT_TRANSLATE_NOOP("text", " early timeouts"));
     //: Before a list such as "a partition and 2 crashes"
     return {QT_TRANSLATE_NOOP("text", "Raft under faults: %1"), {story::enumerated(faults)}};
 }
@@ -249,7 +252,7 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
 
 /// With faults of two kinds, any one lesson would be only half of the run.
 static bool hasMixedFaults(const std::vector<Action>& actions) {
-    const auto isOfServer = [](const Action& each) { return each.is<action::Stop>(); };
+    const auto isOfServer = [](const Action& each) { return each.is<action::Stop, action::Pause>(); };
     const auto isOfNetwork = [](const Action& each) { return each.is<action::Cut, action::Partition>(); };
     return std::any_of(actions.begin(), actions.end(), isOfServer) &&
            std::any_of(actions.begin(), actions.end(), isOfNetwork);
@@ -273,6 +276,12 @@ static bool onlyChecksOutcome(const Search& run, const std::vector<Action>& acti
     return std::any_of(actions.begin(), actions.end(), disturbs) && !run.says(story::kAsksThroughLog) &&
            std::find_if(actions.begin(), actions.end(), reads) == std::prev(actions.end()) &&
            actions.back().is<action::Submit>();
+}
+
+static bool hasDifferentPartitions(const std::vector<Action>& actions) {
+    const auto first = std::find_if(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Partition>));
+    return std::any_of(first, actions.end(),
+                       [&first](const Action& each) { return each.is<action::Partition>() && each != *first; });
 }
 
 static bool hasOnlyOneCut(const std::vector<Action>& actions) {
@@ -308,11 +317,16 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
     if (const auto crash = std::find_if(steps.begin(), steps.end(), leavesOpen);
         hasMixedFaults(actions) && crash != steps.end() && isCommittedIn({crash, steps.end()}, crash->commands.back()))
         return QT_TRANSLATE_NOOP("text", "A write without an answer can still be committed");
+    // A timeout by hand is a fault of its own if it deposes a leader. After a crash, it only chooses the next one.
+    const auto deposing = std::find_if(leading, steps.end(), isByHand);
+    const bool isDeposedByHand = deposing != steps.end() && deposing->text.source == story::kTimerRunsOut &&
+                                 run.next(deposing, StoryKind::stepsDown) < run.next(deposing, StoryKind::leader);
+    if (hasMixedFaults(actions) || (isDeposedByHand && std::any_of(actions.begin(), actions.end(), disturbs)) ||
+        hasDifferentPartitions(actions))
+        return titleOfFaults(actions);
     // Somebody had to bring a majority back.
     const bool waitsForMajority =
         noMajority < nextLeader && nextLeader != steps.end() && std::any_of(noMajority, nextLeader, isFault);
-    if (hasMixedFaults(actions) && (!waitsForMajority || run.follows(noMajority, StoryKind::stepsDown)))
-        return titleOfFaults(actions);
     if (nextLeader != steps.end() && run.follows(std::next(nextLeader), StoryKind::leader) && hasOnlyOneCut(actions) &&
         !std::any_of(fault, steps.end(), isByHand))
         return QT_TRANSLATE_NOOP("text", "One cut link causes election after election");

@@ -4,6 +4,8 @@
 #include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/actions/ClientActions.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
+#include "raftcore/story/Names.h"
+#include "raftcore/story/Standing.h"
 #include "raftcore/story/StoryBook.h"
 #include "widgets/page/RunView.h"
 #include "widgets/paint/PictureFont.h"
@@ -101,13 +103,49 @@ bool ExportSource::suitsRows() const {
     return false;
 }
 
-std::vector<raft::ServerId> sidesTogether(const raft::Cluster& cluster) {
-    std::vector<raft::ServerId> order;
-    raft::Sides sides = raft::sidesOf(cluster.network(), cluster.servers());
-    std::ranges::sort(sides);
-    for (std::size_t side = 0; sides.size() > 1 && side < sides.size(); ++side)
-        order.insert(order.end(), sides[side].begin(), sides[side].end());
-    return order;
+/// How often the side changes from one row to the next.
+static std::size_t breaksIn(const std::vector<raft::ServerId>& order, const std::vector<raft::Sides>& partitions) {
+    std::size_t breaks = 0;
+    for (const raft::Sides& sides : partitions) {
+        const auto sideOf = [&sides](raft::ServerId id) {
+            return std::ranges::find_if(sides, [id](const auto& side) { return std::ranges::count(side, id) > 0; });
+        };
+        for (std::size_t row = 1; row < order.size(); ++row)
+            breaks += sideOf(order[row]) != sideOf(order[row - 1]) ? 1 : 0;
+    }
+    return breaks;
+}
+
+std::vector<raft::ServerId> ExportSource::sidesTogether() const {
+    constexpr std::size_t kMostPartitions = 4;
+    constexpr std::size_t kMostPermuted = 7;
+    const raft::BranchHistory& history = timeline_.history(branch_);
+    std::vector<raft::Sides> partitions;
+    const auto addAfter = [&](raft::EventIndex events) {
+        const raft::Cluster then = history.stateAfter(events);
+        raft::Sides sides = raft::sidesOf(then.network(), then.servers());
+        std::ranges::sort(sides);
+        if (sides.size() > 1 && std::ranges::count(partitions, sides) == 0)
+            partitions.push_back(std::move(sides));
+    };
+    addAfter(from_);
+    for (const raft::PlacedAction& placed : history.actions()) {
+        if (placed.event >= from_ && placed.event < to_ && partitions.size() < kMostPartitions &&
+            placed.action.is<raft::action::Partition, raft::action::Cut>())
+            addAfter(placed.event + 1);
+    }
+    std::vector<raft::ServerId> best;
+    for (std::size_t side = 0; !partitions.empty() && side < partitions.front().size(); ++side)
+        best.insert(best.end(), partitions.front()[side].begin(), partitions.front()[side].end());
+    if (partitions.size() < 2 || best.size() > kMostPermuted)
+        return best;
+    std::vector<raft::ServerId> order = best;
+    std::ranges::sort(order);
+    for (bool hasNext = true; hasNext; hasNext = std::ranges::next_permutation(order).found) {
+        if (breaksIn(order, partitions) < breaksIn(best, partitions))
+            best = order;
+    }
+    return best;
 }
 
 raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
@@ -185,10 +223,8 @@ void ExportSource::takeView() {
     layout_ = settings_.layout.value_or(wantsTable  ? scene::Layout::ring
                                         : wantsRows ? scene::Layout::rows
                                                     : view.layout);
-    for (const raft::PlacedAction& placed : timeline_.history().actions()) {
-        if (wantsRows && rowOrder_.empty() && placed.action.is<raft::action::Partition>() && placed.event < to_)
-            rowOrder_ = sidesTogether(timeline_.history().stateAfter(placed.event + 1));
-    }
+    if (wantsRows)
+        rowOrder_ = sidesTogether();
     pace_.setSpeed(settings_.speed.value_or(view.speed.value_or(scene::kOpeningSpeed)));
     speed_ = pace_.speed();
 }
@@ -208,7 +244,14 @@ void ExportSource::goOnToOutcome() {
     const raft::Time latest = end.now() + kLongestWait;
     const raft::StoryBook::Future future = raft::StoryBook(timeline_).ahead(
         kMostEvents, [latest](const raft::StoryBook::Future& soFar) { return soFar.end.now() > latest; });
+    // One election at most. In a cluster that was at rest, even that would be a new story.
+    int leaders = raft::story::isSettled(end) ? 0 : 1;
     for (const raft::StoryStep& step : future.steps) {
+        const bool beginsElection = step.kind == Kind::election || step.kind == Kind::leader ||
+                                    step.text.source == raft::story::kAsksThoughRemoved;
+        if (beginsElection && leaders == 0)
+            return;
+        leaders -= step.kind == Kind::leader ? 1 : 0;
         if (!step.isMinor && kOutcomes.contains(step.kind) && timeline_.seek(step.event + 1, kMostEvents))
             to_ = step.event + 1;
     }

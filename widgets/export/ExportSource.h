@@ -24,8 +24,6 @@ tl::unexpected<raft::Error> noStepIsTicked();
 
 /// The room that the longest log needs for its commands, counted in entries as short as "x=1".
 raft::Index widthOfLogs(const raft::Cluster& cluster);
-/// The servers side by side of a partition, so that no side is drawn in two pieces. Empty if there is none.
-std::vector<raft::ServerId> sidesTogether(const raft::Cluster& cluster);
 
 /// A line in the list of an export's steps: a caption, or a step of the story.
 struct ExportedStep {
@@ -68,6 +66,8 @@ public:
     [[nodiscard]] scene::Stretch shown() const { return stretch(from_, to_); }
     [[nodiscard]] double speed() const { return speed_; }
     [[nodiscard]] scene::Layout layout() const { return layout_; }
+    /// An order of rows in which the sides of the partitions are drawn in few pieces. Empty if there is no partition.
+    [[nodiscard]] std::vector<raft::ServerId> sidesTogether() const;
     /// The event count at the moment used as the run's preview.
     [[nodiscard]] raft::EventIndex preview() const;
     /// The event counts within the exported span at which a caption begins or something notable happened.

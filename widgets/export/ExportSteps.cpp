@@ -125,8 +125,9 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
                            .stepDown = words.say(raft::stepDownOf(told)),
                            .brief = words.say(raft::briefTextOf(told)),
                            .shortest = words.say(raft::shortestTextOf(step))};
-    parts.onlyExplains =
-        (raft::isRefusedForItsLog(step) && parts.stepDown.empty()) || step.text.source == raft::story::kOfEarlierTerm;
+    parts.givesWay =
+        ((raft::isRefusedForItsLog(step) || step.kind == raft::StoryKind::caughtUp) && parts.stepDown.empty()) ||
+        step.kind == raft::StoryKind::stepsDown || step.text.source == raft::story::kOfEarlierTerm;
     if (raft::leavesNoTrace(step))
         parts.shortest.clear();
     // That a command is sent is not the news then.
@@ -209,17 +210,6 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     std::ranges::stable_sort(steps, {}, [](const ExportedStep& each) { return each.moment.events; });
 }
 
-/// Adds a sentence to the last step, unless that has an author's words.
-void conclude(ExportedSteps& steps, const std::string& sentence) {
-    const auto last = std::find_if(steps.rbegin(), steps.rend(), std::mem_fn(&ExportedStep::isProposed));
-    if (sentence.empty() || last == steps.rend() || last->isCaption)
-        return;
-    for (std::string* text : {&last->text, &last->parts.brief}) {
-        if (!text->empty())
-            *text = raft::sideBySide(*text, sentence);
-    }
-}
-
 } // namespace
 
 double sizeOfScene(ExportSource& source, raft::BranchId branch) {
@@ -257,10 +247,10 @@ raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProg
         if (!progress(0))
             return cancelled();
         raft::endOnStanding(story, end);
-        const raft::Text lasted =
-            raft::brokenIn(timeline, branch.id, to).empty() ? raft::whatHasLasted(story, end) : raft::Text();
+        if (const raft::Text lasted = raft::whatHasLasted(story, end);
+            !lasted.empty() && raft::brokenIn(timeline, branch.id, to).empty())
+            raft::addSentences(story.back().text, lasted);
         addStory(source, branch.id, std::move(story), use, steps);
-        conclude(steps, pictureWords().say(lasted));
         if (steps.empty() && branch.id == shown)
             steps.push_back({source.moment(to), source.title()});
         all.insert(all.end(), steps.begin(), steps.end());

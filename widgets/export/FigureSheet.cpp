@@ -80,16 +80,6 @@ static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings
     }
 }
 
-/// By the first partition that a step shows.
-static std::vector<raft::ServerId> rowOrderOf(ExportSource& source, const ExportedSteps& steps) {
-    std::vector<raft::ServerId> order;
-    for (auto step = steps.begin(); step != steps.end() && order.empty(); ++step) {
-        source.go(step->moment);
-        order = sidesTogether(source.timeline().present());
-    }
-    return order;
-}
-
 static constexpr double kPanelGap = 10;
 /// With logs of this width, a figure takes the widest panels that fit on a page.
 static constexpr raft::Index kWideLog = 6;
@@ -123,7 +113,7 @@ static std::size_t arrangePanels(scene::SheetLook& look, ExportSource& source, c
     if (!settings.layout && !settings.parts && longest > 0 && !look.options.hasRoles())
         look.options.layout = scene::Layout::rows;
     if (look.options.hasRows())
-        look.options.rowOrder = rowOrderOf(source, steps);
+        look.options.rowOrder = source.sidesTogether();
     // The values beside the logs take as much room as three entries.
     longest += look.options.showKeys && look.options.hasRows() ? 3 : 0;
     std::size_t columns =

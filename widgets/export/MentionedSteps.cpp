@@ -33,7 +33,9 @@ Missing worthNaming(Missing missing, const raft::StoryStep& next) {
     const auto last = std::find_if(missing.rbegin(), missing.rend(), isLeader);
     const raft::StoryStep* leader = last == missing.rend() ? nullptr : *last;
     if (missing.size() > kMostMissing)
-        std::erase_if(missing, [&](const auto* each) { return each != leader && isLeader(each); });
+        std::erase_if(missing, [&](const auto* each) {
+            return each != leader && (isLeader(each) || each->kind == Kind::caughtUp);
+        });
     if (missing.size() > kMostMissing)
         std::erase_if(missing, [&](const auto* each) { return each != leader && each->kind != Kind::action; });
     if (missing.size() > kMostMissing + 1)
@@ -80,11 +82,9 @@ private:
     ExportedStep& listing(const raft::StoryStep& step) { return listingOf(step, branch_, steps_); }
 
     [[nodiscard]] bool mustBeNamed(const raft::StoryStep& step, bool hasBegun) const {
-        const bool isKept =
-            raft::commandDuring(story_, static_cast<std::size_t>(&step - story_.data())) ||
-            !raft::shortestTextOf(step).empty() ||
-            ((step.kind == Kind::committed || (step.kind == Kind::caughtUp && use_ != StepsFor::video)) &&
-             missing_.size() < kMostMissing);
+        const bool isKept = raft::commandDuring(story_, static_cast<std::size_t>(&step - story_.data())) ||
+                            !raft::shortestTextOf(step).empty() ||
+                            (step.kind == Kind::committed && missing_.size() < kMostMissing);
         return step.isAction() || (isKept && hasBegun);
     }
 
@@ -137,7 +137,7 @@ private:
                                         listing(*each).text);
             else if (const raft::Text mention = raft::mentionOf(*each, step, named.size() == 1);
                      mention != raft::firstSentenceOf(step.text))
-                raft::addSentences(text, mention);
+                raft::addSentences(text, text.empty() ? mention : raft::afterOtherSentences(mention));
         }
         if (listing(step).isCaption) {
             listing(step).text = raft::sideBySide(pictureWords().say(text), listing(step).text);
@@ -155,7 +155,7 @@ private:
             listed.parts = {.rank = 1,
                             .isRoutine = true,
                             .shortest = raft::leavesNoTrace(*each) ? "" : listed.text,
-                            .onlyExplains = listed.parts.onlyExplains};
+                            .givesWay = listed.parts.givesWay};
             listed.isProposed = true;
         }
     }

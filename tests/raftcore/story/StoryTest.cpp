@@ -84,7 +84,7 @@ TEST_F(Story, APartitionFoldsIntoItsActionsAndOutcomes) {
                      "A client sends x=3 to S1, and it is committed. x=2 is lost: a different entry is committed in "
                      "its place.\n"
                      "The network heals.\n"
-                     "S2 hears of term 4, and steps down. S2 and S3 have caught up. They gave up x=2.\n"
+                     "S2 hears of term 4 from S1, and steps down. S2 and S3 have caught up. They gave up x=2.\n"
                      "S1 leads term 4, and x is 3. All servers have the same log.");
 }
 

@@ -596,7 +596,7 @@ TEST_F(StepsOfExports, AnElectionThatIsUnderWayAtACommandIsToldFirst) {
              .value());
     for (const Texts& told : {texts(), textsOfGif()}) {
         EXPECT_TRUE(has(told, "S4 hears from no leader")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "S4 hears of term 3, and steps down")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S4 hears of term 3 from S2, and steps down")) << raft::listOf(told, "\n");
     }
 }
 

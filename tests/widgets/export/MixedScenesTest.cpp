@@ -201,8 +201,7 @@ TEST_F(MixedScenes, RewordingOneStepLeavesTheVideosOtherTextsAlone) {
             {"main", events, "This is what I have to say about it, and it takes a while to say it."}};
         open(raft::withStory(captioned, {true}));
         const Texts after = textsOfGif();
-        // The last text can end with a sentence about the whole run.
-        for (const scene::ScriptStep& step : std::span(before).first(before.size() - 1))
+        for (const scene::ScriptStep& step : before)
             EXPECT_TRUE(step.events == events || has(after, step.text.whole()))
                 << "seed " << seed << ": " << step.text.whole();
     }
@@ -245,6 +244,63 @@ TEST_F(MixedScenes, AReadThatOnlyChecksTheOutcomeIsNotTheTitle) {
             R"(, {"at": 600, "do": "restart", "server": 1}, )" + write(800, "get x"),
         90);
     EXPECT_EQ(source_->title(), "No commit without a majority");
+}
+
+TEST_F(MixedScenes, ACandidateThatWinsItsTermIsNotSaidToBeHopeless) {
+    act(R"({"at": 288, "do": "stop", "server": 1}, {"do": "stop", "server": 4}, {"at": 541, "do": "timeout", "server": 2},
+           {"do": "restart", "server": 1}, {"do": "restart", "server": 4})",
+        80, 4);
+    ASSERT_TRUE(has(texts(), "S2 wins term 2"));
+    EXPECT_FALSE(has(texts(), "cannot win"));
+}
+
+TEST_F(MixedScenes, AMovedPartitionIsOneStepAndKeepsItsSidesTogether) {
+    act(R"({"at": 291, "do": "partition", "groups": [[4, 5]]}, )" + write(292, "exam=Friday") +
+            R"(, {"at": 386, "do": "healAll"}, {"do": "partition", "groups": [[2, 3]]})",
+        100, 5);
+    EXPECT_FALSE(has(texts(), "The network heals."));
+    EXPECT_EQ(source_->sidesTogether(), (std::vector<raft::ServerId>{2, 3, 1, 4, 5}));
+    EXPECT_EQ(source_->title(), "Raft under faults: 2 partitions");
+}
+
+TEST_F(MixedScenes, TheCommitOfAStuckCommandKeepsItsPicture) {
+    act(R"({"at": 436, "do": "stop", "server": 2}, )" + write(437, "x=1") +
+            R"(, {"at": 660, "do": "restart", "server": 2}, {"at": 860, "do": "stop", "server": 1},
+           {"at": 1754, "do": "restart", "server": 1})",
+        67, 2);
+    const auto endsOnCommit = [](const std::string& each) { return each.ends_with("x=1 is committed."); };
+    for (const Texts& told : {texts(), texts(StepsFor::figure)})
+        EXPECT_TRUE(std::ranges::any_of(told, endsOnCommit)) << raft::listOf(told, "\n");
+}
+
+TEST_F(MixedScenes, AnExportDoesNotGoOnIntoNewTrouble) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"at": 534, "do": "removeServer", "server": 2},
+           {"at": 807, "do": "restart", "server": 1})",
+        80, 3, R"({"jointConsensus": true})");
+    ASSERT_TRUE(has(texts(), "S2 is removed."));
+    EXPECT_FALSE(has(texts(), "steps down")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(MixedScenes, ABlockedAnswerIsCrossedOutInEveryFrame) {
+    act(R"({"at": 256.601, "do": "block", "from": 1}, )" + write(379, "x=1"), 50);
+    EXPECT_TRUE(has(texts(), "S1 still hears the leader"));
+    const scene::VideoScript video = gif();
+    std::set<bool> areLost;
+    for (std::size_t frame = 0; frame < video.frames.size(); ++frame) {
+        for (const scene::StageFacts facts = factsOf(video, frame); const scene::MessageFact& each : facts.messages) {
+            if (each.from == 1 && video.frames[frame].events > history().actions().front().event)
+                areLost.insert(each.isLost);
+        }
+    }
+    EXPECT_EQ(areLost, std::set{true});
+}
+
+TEST_F(MixedScenes, ARetryAfterAnotherWriteIsSaidToRunASecondTime) {
+    act(write(301, "owner=ann") + R"(, {"at": 315, "do": "stop", "server": 3}, )" + write(524, "owner=bob") + ", " +
+            write(538, "owner=ann"),
+        66);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "the command of entry 1 is executed a second time")) << raft::listOf(told, "\n");
 }
 
 } // namespace raftarium

@@ -169,8 +169,10 @@ void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
                (!frame.options.hideHeartbeats || !isBeat(*flight.message));
     };
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
+        // In a recording, nobody can ask why a blocked message does not arrive.
         if (isShown(flight))
-            facts.messages.push_back(messageFact(flight, time));
+            facts.messages.emplace_back(messageFact(flight, time)).isLost =
+                frame.options.isRecording && flight.fate == raft::LossReason::blocked;
     }
     for (const raft::Host& host : frame.cluster.hosts()) {
         std::uint32_t place = 0;

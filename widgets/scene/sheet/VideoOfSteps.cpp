@@ -64,7 +64,7 @@ int roundOf(Cut cut, const ScriptStep& step) {
     }
     if (parts.shortest.empty())
         return parts.isRoutine ? 1 : 5;
-    return parts.onlyExplains ? 7 : 8;
+    return parts.givesWay ? 7 : 8;
 }
 
 class StepsScript {

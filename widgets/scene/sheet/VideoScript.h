@@ -30,8 +30,8 @@ struct StepParts {
     std::string brief{};
     /// The fewest words for a step that must not vanish soon; empty for others.
     std::string shortest{};
-    /// Whether it only explains another step, and so goes before any that changes the picture.
-    bool onlyExplains = false;
+    /// Whether it goes before any action, commit or new leader does.
+    bool givesWay = false;
     /// The program's own text, if the author has reworded the step.
     std::string original{};
 };

@@ -105,7 +105,7 @@ void drawBusyLanes(Sketch& sketch, const StageFacts& facts, const StageLayout& l
         const bool matters = message.shape != MessageShape::heartbeat && !message.isClients;
         if (!layout.hasRoute(message.from, message.to))
             continue;
-        if (!message.isClients && isWayBroken(message, facts))
+        if (!message.isClients && (message.isLost || isWayBroken(message, facts)))
             drawBrokenLane(sketch, message, facts, layout, theme.term(matters ? message.term : 0).line);
         else
             lanes[{matters, message.from, message.to}] = theme.term(matters ? message.term : 0).line;

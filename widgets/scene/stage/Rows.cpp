@@ -190,12 +190,12 @@ private:
         headLeft_ = std::min(headLeft_, place.x - 4);
     }
 
-    /// In a figure, an arrow between two rows of one side must not seem to cross the partition.
+    /// In an export, an arrow between two rows of one side must not seem to cross the partition.
     [[nodiscard]] bool partsLanes() const {
         std::size_t groups = 1;
         for (std::size_t row = 1; row < facts_.servers.size(); ++row)
             groups += facts_.sideOf(facts_.servers[row].id) != facts_.sideOf(facts_.servers[row - 1].id) ? 1 : 0;
-        return !facts_.hasArrows || groups <= facts_.sides.size();
+        return !(facts_.hasArrows || frame_.options.isRecording) || groups <= facts_.sides.size();
     }
 
     /// The same line as in the ring. It leaves out the discs and labels, whose crowns and votes reach into the gap.
@@ -368,10 +368,12 @@ private:
         // Long logs and their values leave only the gap between two rows.
         const RequestBox box(request, frame_.cluster, plain_.size, RequestBox::Form::line, canvas_);
         const double down = request.server == facts_.servers.back().id && geometry_.rows > 1 ? -1 : 1;
-        const Rect place{geometry_.cells.x, disc.y + down * geometry_.rowStep / 2 - box.size().height / 2,
-                         box.size().width, box.size().height};
+        // It points at the disc. A line to the log would be taken for the entry that the answer comes from.
+        const Rect place{disc.x + 1.4 * layout_.sizes.edge,
+                         disc.y + down * geometry_.rowStep / 2 - box.size().height / 2, box.size().width,
+                         box.size().height};
         if (place.height <= geometry_.rowGap() && place.right() <= canvas_.size.width)
-            box.draw(top_, place, {place.x + plain_.size, disc.y + down * geometry_.cell.height / 2});
+            box.draw(top_, place, disc + Point{0.7, 0.7 * down} * layout_.sizes.edge);
     }
 
     void drawConditions(const ServerFact& fact, double y) {

@@ -374,12 +374,13 @@ private:
             sketch.show(messageId(drawn.fact->id));
             MessagePose pose = drawn.pose;
             if (frame_.options.isRecording && !facts_.hasArrows && layout_.rows && !drawn.fact->isClients &&
-                drawn.fact->queued == 0 && drawn.count == 1 && isWayBroken(*drawn.fact, facts_))
+                drawn.fact->queued == 0 && drawn.count == 1 && (drawn.fact->isLost || isWayBroken(*drawn.fact, facts_)))
                 pose.center = placeBeforeLoss(drawn, facts_, layout_);
             drawMessage(sketch, *drawn.fact, pose);
             // In a recording, nobody can ask why it vanishes.
             if (frame_.options.isRecording && !facts_.hasArrows && !layout_.rows && !drawn.fact->isClients &&
-                drawn.fact->queued == 0 && frame_.cluster.network().isCut(drawn.fact->from, drawn.fact->to))
+                drawn.fact->queued == 0 &&
+                (drawn.fact->isLost || frame_.cluster.network().isCut(drawn.fact->from, drawn.fact->to)))
                 drawCross(sketch, placeOfLoss(*drawn.fact, facts_, layout_));
             if (drawn.count > 1)
                 drawCount(sketch, drawn);
