@@ -28932,10 +28932,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 bekommt bei Wahlen die Priorität %2.</translation>
     </message>
     <message>
-        <source>The network splits: %1.</source>
-        <translation>Das Netz zerfällt: %1.</translation>
-    </message>
-    <message>
         <source>%1 no longer get through.</source>
         <translation>%1 kommen nicht mehr an.</translation>
     </message>
@@ -31702,6 +31698,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source> early timeouts</source>
         <translation> vorzeitige Timeouts</translation>
+    </message>
+    <message>
+        <source>The network splits into the groups %1.</source>
+        <translation>Das Netz zerfällt in die Gruppen %1.</translation>
+    </message>
+    <message>
+        <source>%1 gets %3 from a message that %2 sent before its crash.</source>
+        <translation>%1 bekommt %3 aus einer Nachricht, die %2 vor seinem Absturz gesendet hat.</translation>
+    </message>
+    <message>
+        <source>%1 times out early, and asks for votes.</source>
+        <translation>Der Timer von %1 läuft vorzeitig ab, und %1 bittet um Stimmen.</translation>
     </message>
 </context>
 </TS>

@@ -28900,10 +28900,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 的选举优先级设为 %2。</translation>
     </message>
     <message>
-        <source>The network splits: %1.</source>
-        <translation>网络分区：%1。</translation>
-    </message>
-    <message>
         <source>%1 no longer get through.</source>
         <translation>%1无法再送达。</translation>
     </message>
@@ -31670,6 +31666,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source> early timeouts</source>
         <translation> 次提前超时</translation>
+    </message>
+    <message>
+        <source>The network splits into the groups %1.</source>
+        <translation>网络分成了这几组：%1。</translation>
+    </message>
+    <message>
+        <source>%1 gets %3 from a message that %2 sent before its crash.</source>
+        <translation>%1 从 %2 崩溃前发出的消息中得到 %3。</translation>
+    </message>
+    <message>
+        <source>%1 times out early, and asks for votes.</source>
+        <translation>%1 提前超时，请求投票。</translation>
     </message>
 </context>
 </TS>

@@ -198,10 +198,11 @@ private:
         if (sides.size() == 2)
             return say({kCutsOff, {serverNames(sides[sides[0].size() < sides[1].size() ? 0 : 1], cluster_)}},
                        serversWith(0, cluster_.servers()));
-        std::string groups;
+        std::vector<std::string> groups;
+        groups.reserve(sides.size());
         for (const ServerSet& side : sides)
-            groups += (groups.empty() ? "" : " | ") + serverNames(side, cluster_);
-        return say({QT_TRANSLATE_NOOP("text", "The network splits: %1."), {groups}},
+            groups.push_back("(" + serverNames(side, cluster_) + ")");
+        return say({QT_TRANSLATE_NOOP("text", "The network splits into the groups %1."), {enumerated(groups)}},
                    serversWith(0, cluster_.servers()));
     }
 

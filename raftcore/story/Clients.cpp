@@ -130,7 +130,7 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
             addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 trusts its lease, and does not check with the others."),
                                 {server}});
         else if (!request.read)
-            addSentences(text, QT_TRANSLATE_NOOP("text", "This read went through the log."));
+            addSentences(text, kReadThroughLog);
         else if (telling.isSound)
             addSentences(text,
                          QT_TRANSLATE_NOOP("text", "This read needs no entry: a majority has confirmed the leader."));

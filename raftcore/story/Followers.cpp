@@ -63,6 +63,16 @@ void Followers::compareWith(const Cluster& cluster, ServerId leader, bool onlyUn
     }
 }
 
+/// A message that was under way when its sender crashed can still bring a follower what it has missed.
+static void tellLastMessage(const Telling& telling) {
+    const Host* sender = telling.cluster.findHost(telling.sender());
+    std::vector<IndexedEntry> commands = commandsIn(*telling.event.message->message);
+    if (!sender || !sender->stopped || commands.empty() || !telling.reason(Reason::entriesAppended))
+        return;
+    Text text(kLastMessage, {telling.name(), telling.cluster.nameOf(sender->id()), commandNames(commands)});
+    telling.tell(StoryKind::detail, std::move(text), {telling.host->id()}, std::move(commands));
+}
+
 void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>& deleted) {
     const Event& event = telling.event;
     // Whoever drops entries wants to see them sent again.
@@ -96,8 +106,10 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
     repair.gaveUp.insert(repair.gaveUp.end(), deleted.begin(), deleted.end());
     const Because* installed = telling.reason(Reason::snapshotInstalled);
     const bool isSecond = installed && std::exchange(repair.hasSnapshot, true);
-    if (telling.sender() != 0)
+    if (telling.sender() != 0) {
+        tellLastMessage(telling);
         checkCaughtUp(telling);
+    }
     // Under a load, a slow follower can need one snapshot after the other.
     if (constexpr std::size_t kMostTold = 2; installed && repair.isBehind && ++repair.installed <= kMostTold)
         telling.tellOfHost(
@@ -235,7 +247,10 @@ void Followers::checkCaughtUp(const Telling& telling) {
     const Repair repair = std::exchange(repairOf(telling.host->id()), {});
     const std::vector<IndexedEntry> got =
         repair.hasSnapshot ? std::vector<IndexedEntry>() : commandsFrom(log, repair.from);
-    if (got.empty() && repair.gaveUp.empty() && !repair.hasSnapshot)
+    // If its log has not changed just now, the entries came from an earlier leader.
+    const bool hasChanged = telling.reason(Reason::entriesAppended) || telling.reason(Reason::snapshotInstalled) ||
+                            telling.cluster.justDeleted().first > 0;
+    if (!hasChanged || (got.empty() && repair.gaveUp.empty() && !repair.hasSnapshot))
         return;
     Text text(telling.reason(Reason::snapshotInstalled)
                   ? QT_TRANSLATE_NOOP("text", "%1 installs the snapshot, and has caught up.")

@@ -29,6 +29,9 @@ inline constexpr const char* kGivesUpTransfer =
     QT_TRANSLATE_NOOP("text", "%1 gives up the transfer, and goes on leading.");
 inline constexpr const char* kNowCutsOff = QT_TRANSLATE_NOOP("text", "The network changes, and now cuts off %1.");
 inline constexpr const char* kHeals = QT_TRANSLATE_NOOP("text", "The network heals.");
+inline constexpr const char* kLastMessage =
+    QT_TRANSLATE_NOOP("text", "%1 gets %3 from a message that %2 sent before its crash.");
+inline constexpr const char* kReadThroughLog = QT_TRANSLATE_NOOP("text", "This read went through the log.");
 inline constexpr const char* kLinkIsCut = QT_TRANSLATE_NOOP("text", "The link between %1 and %2 is cut.");
 inline constexpr const char* kIsCutOneWay = QT_TRANSLATE_NOOP("text", "Messages from %1 no longer get to %2.");
 inline constexpr const char* kNewVoters = QT_TRANSLATE_NOOP("text", "The voters are to be %1.");

@@ -101,8 +101,11 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
                   : step.kind == Kind::leader   ? kSetsScene
                                                 : importanceOf(step);
         // Even a routine step is what the action before it was meant to show.
-        if (awaitsOutcome && lastOutcome && step.isOutcome() && step.kind != Kind::configuration &&
-            step.text.source != kEndsJoint)
+        const bool leadsToCommit =
+            step.kind == Kind::caughtUp && &step != &steps.back() && steps[all.size() + 1].kind == Kind::committed &&
+            steps[all.size() + 1].text.source != kSent && !tellsSendingAndCommit(steps[all.size() + 1]);
+        if (awaitsOutcome && (lastOutcome || step.kind != Kind::leader) && step.isOutcome() &&
+            step.kind != Kind::configuration && !leadsToCommit && step.text.source != kEndsJoint)
             own = std::max(own, kAnswersAction);
         // What becomes of a command that was stuck matters as much as its loss would.
         if (step.kind == Kind::stuck)

@@ -23,7 +23,8 @@ bool isVictory(const Text& text) {
 }
 
 bool leavesNoTrace(const StoryStep& step) {
-    return step.kind == Kind::detail && step.text.source != kEndsJoint && step.text.source != kAsksThoughRemoved;
+    return step.kind == Kind::detail && step.text.source != kEndsJoint && step.text.source != kAsksThoughRemoved &&
+           step.text.source != kLastMessage;
 }
 
 /// Leaves out the names of the voters, which the picture shows.
@@ -88,6 +89,8 @@ StoryStep forVideo(StoryStep step) {
 }
 
 Text sendingOf(const StoryStep& step) {
+    if (step.kind == Kind::read && step.text.next.size() == 1 && says(step.text, kReadThroughLog))
+        return {kAsksThroughLog, step.text.arguments};
     const bool isCopied = !step.text.next.empty() && step.text.next.front().source == kCopiesOnlyTo;
     const bool isLater =
         step.text.source == kSent && (step.commands.size() > 1 || isCopied || step.kind == Kind::committed);
@@ -158,8 +161,8 @@ Text shortestTextOf(const StoryStep& step) {
         return victory == later.end() ? text : *victory;
     }
     // A crown must not vanish without a word or without its cause, and a log must not grow without one.
-    if (step.kind == Kind::stepsDown || step.kind == Kind::caughtUp || text.source == kAsksThoughRemoved ||
-        !stepDownOf(step).empty())
+    if (step.kind == Kind::stepsDown || step.kind == Kind::caughtUp || text.source == kLastMessage ||
+        text.source == kAsksThoughRemoved || !stepDownOf(step).empty())
         return text;
     const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
     if (step.kind != Kind::action && !isSending)

@@ -18,6 +18,7 @@ static Text titleOfChange(std::span<const StoryStep> steps) {
     const ServerId leader = steps.front().servers.empty() ? 0 : steps.front().servers.front();
     Text title = QT_TRANSLATE_NOOP("text", "The cluster elects a new leader");
     bool hasCommitted = false;
+    bool hasOtherCrash = false;
     const bool stopsAll = std::any_of(steps.begin(), steps.end(), [](const StoryStep& each) {
         return std::count(each.text.next.begin(), each.text.next.end(), Text(explaining::kNoServerRuns)) > 0;
     });
@@ -32,6 +33,10 @@ static Text titleOfChange(std::span<const StoryStep> steps) {
             return QT_TRANSLATE_NOOP("text", "A leader crashes before it has committed");
         if (hitsLeader && step.text.source == story::kCrashes && isBackAtOnce)
             return QT_TRANSLATE_NOOP("text", "A leader that restarts is only a follower");
+        // The leader's crash is only a part of the run then.
+        if (hitsLeader && step.text.source == story::kCrashes && hasOtherCrash)
+            return {};
+        hasOtherCrash = hasOtherCrash || (!hitsLeader && step.text.source == story::kCrashes);
         if (hitsLeader && step.text.source == story::kCrashes)
             return hasCommitted ? QT_TRANSLATE_NOOP("text", "What is committed survives a leader's crash")
                                 : QT_TRANSLATE_NOOP("text", "A new election after a crash");
@@ -342,9 +347,10 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
             return story::says(each.text, story::kBackInTime);
         }))
         return QT_TRANSLATE_NOOP("text", "A short fault causes no election, but a long one does");
-    if (nextLeader != steps.end())
-        return titleOfChange({leading, nextLeader});
-    return titleOfOneTerm(run);
+    if (nextLeader == steps.end())
+        return titleOfOneTerm(run);
+    const Text title = titleOfChange({leading, nextLeader});
+    return title.empty() ? titleOfFaults(actions) : title;
 }
 
 } // namespace raft

@@ -62,9 +62,11 @@ public:
             const ExportedStep& listed = listing(step);
             // The proposal for a video is made without the author's ticks.
             const std::optional<bool> tick = use_ == StepsFor::video ? std::nullopt : source_.tickAt(listed.moment);
-            // An unticked picture takes its whole text with it. Only actions wait for the next one.
+            // An unticked picture takes its whole text with it. Only actions and new leaders wait for the next one.
             if (tick == false && listed.isProposed)
-                std::erase_if(missing_, [](const raft::StoryStep* each) { return !each->isAction(); });
+                std::erase_if(missing_, [](const raft::StoryStep* each) {
+                    return !each->isAction() && each->kind != Kind::leader;
+                });
             const bool isShown = tick.value_or(listed.isProposed);
             listing(step).isNamed = tick && !listed.isProposed && mustBeNamed(step, hasBegun);
             if (isShown)

@@ -68,7 +68,7 @@ protected:
 
 TEST_F(Story, ASplitNamesTheSidesThatAnEarlierCutHasMade) {
     act(R"("servers": 3)", R"({"do": "cut", "from": 1, "to": 3}, {"do": "partition", "groups": [[1, 3], [2]]})");
-    EXPECT_TRUE(says("The network splits: S1 | S3 | S2.")) << all();
+    EXPECT_TRUE(says("The network splits into the groups (S1), (S3) and (S2).")) << all();
 }
 
 TEST_F(Story, APartitionFoldsIntoItsActionsAndOutcomes) {

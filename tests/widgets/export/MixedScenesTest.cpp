@@ -231,7 +231,7 @@ TEST_F(MixedScenes, ALongerLogThatLosesIsDrawnWholeAndExplained) {
         90);
     EXPECT_EQ(source_->layout(), scene::Layout::rows);
     EXPECT_TRUE(has(texts(), "its log ends in term 1, not 2.")) << raft::listOf(texts(), "\n");
-    EXPECT_FALSE(has(texts(StepsFor::figure), "runs out. The election timer of S3 runs out."));
+    EXPECT_FALSE(has(texts(StepsFor::figure), "runs out. The election timer"));
 }
 
 TEST_F(MixedScenes, AChangeOfMembersSaysWhatAMajorityIsThen) {
@@ -301,6 +301,47 @@ TEST_F(MixedScenes, ARetryAfterAnotherWriteIsSaidToRunASecondTime) {
         66);
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
         EXPECT_TRUE(has(told, "the command of entry 1 is executed a second time")) << raft::listOf(told, "\n");
+}
+
+TEST_F(MixedScenes, AFigureKeepsThePictureOfTheFirstCommitAfterAFault) {
+    act(R"({"at": 288, "do": "partition", "groups": [[1]]}, {"at": 355, "do": "stop", "server": 1}, )" +
+            write(399, "x=1") + R"(, {"at": 536, "do": "stop", "server": 2}, )" + write(577, "x=2") +
+            R"(, {"at": 800, "do": "restart", "server": 2})",
+        121, 4);
+    EXPECT_TRUE(has(texts(StepsFor::figure), "A client sends x=1 to S3, and it is committed."))
+        << raft::listOf(texts(StepsFor::figure), "\n");
+}
+
+TEST_F(MixedScenes, EntriesFromADeadLeaderAreToldWhenTheyArrive) {
+    act(R"({"at": 305.944, "do": "stop", "server": 1}, {"do": "submit", "server": 3, "command": "x=1"},
+           {"at": 439.149, "do": "stop", "server": 3}, {"do": "restart", "server": 1})",
+        58);
+    EXPECT_TRUE(has(texts(), "S1 gets x=1 from a message that S3 sent before its crash."));
+    EXPECT_FALSE(has(texts(), "caught up")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(MixedScenes, AReadThroughTheLogIsSeenOnItsWay) {
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 1}, )" + write(500, "get x"), 65);
+    const auto isUnderWay = [](const raft::Cluster& then) {
+        return then.server(3).persistent.log.lastIndex() == 2 && then.server(3).commitIndex == 1;
+    };
+    EXPECT_EQ(textsWhile(isUnderWay), std::set<std::string>{"A client asks S3 for x, through the log."});
+}
+
+TEST_F(MixedScenes, AnUntickedPanelLeavesItsElectionToTheNextOne) {
+    act(R"({"at": 282.531, "do": "partition", "groups": [[2, 3]]}, {"do": "submit", "server": 3, "command": "seat=12A"},
+           {"at": 325.408, "do": "partition", "groups": [[2], [3]]}, {"do": "submit", "server": 3, "command": "meal=veg"},
+           {"at": 341.178, "do": "stop", "server": 3}, {"do": "healAll"}, {"do": "timeout", "server": 2}, )" +
+            write(377, "bag=2") + R"(, {"at": 404.427, "do": "restart", "server": 3})",
+        134, 5);
+    const raft::Moment waiting = stepWith("from an earlier term").moment;
+    const ExportedSteps panels = steps(StepsFor::figure);
+    const auto joined = std::ranges::find(panels, waiting, &ExportedStep::moment);
+    ASSERT_TRUE(joined != panels.end() && has({joined->text}, "S2 wins term 2"));
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), waiting, false);
+    open(raft::withStory(run_, choice));
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S2 wins term 2")) << raft::listOf(texts(StepsFor::figure), "\n");
 }
 
 } // namespace raftarium

@@ -125,10 +125,12 @@ static raft::Text textOfRound(const raft::BranchHistory& history, const Round& r
     if (term > 0)
         return raft::story::counted(round.candidates.size(), raft::story::kAsksForVotes,
                                     QT_TRANSLATE_NOOP("text", "%1 compete for votes in term %2."), words);
+    const bool isEarly = history.actionAt(round.first) &&
+                         history.stateAfter(round.first).timing().electionTimers == raft::TimerMode::automatic;
     return raft::story::counted(round.candidates.size(),
-                                first.kind == raft::EventKind::deliver
-                                    ? QT_TRANSLATE_NOOP("text", "%1 asks for votes.")
-                                    : QT_TRANSLATE_NOOP("text", "%1 times out, and asks for votes."),
+                                first.kind == raft::EventKind::deliver ? QT_TRANSLATE_NOOP("text", "%1 asks for votes.")
+                                : isEarly ? QT_TRANSLATE_NOOP("text", "%1 times out early, and asks for votes.")
+                                          : QT_TRANSLATE_NOOP("text", "%1 times out, and asks for votes."),
                                 QT_TRANSLATE_NOOP("text", "%1 compete for votes."), words);
 }
 

@@ -558,12 +558,12 @@ private:
         }
     }
 
-    /// A text for each side of a partition, or one for all if three or more have too little room and no majority.
+    /// A text for each side of a partition. If three or more have too little room, only the majority is named.
     [[nodiscard]] std::vector<std::string> wordsOfSides() const {
         const Words& words = canvas_.words;
         const double roomOfSide = rows_.foot.width / static_cast<double>(std::max<std::size_t>(1, facts_.sides.size()));
-        if (facts_.sides.size() > 2 && roomOfSide < 9 * plain_.size &&
-            std::none_of(facts_.sides.begin(), facts_.sides.end(), std::mem_fn(&SideFact::decides)))
+        const bool isCrowded = facts_.sides.size() > 2 && roomOfSide < 9 * plain_.size;
+        if (isCrowded && std::none_of(facts_.sides.begin(), facts_.sides.end(), std::mem_fn(&SideFact::decides)))
             return {words.say(QT_TRANSLATE_NOOP("text", "No side has a majority"))};
         std::vector<std::string> texts;
         for (std::size_t side = 0; side < facts_.sides.size(); ++side) {
@@ -571,7 +571,9 @@ private:
             const std::string who = elided(canvas_.measure, namesOn(facts_.sides[side].servers, facts_), plain_,
                                            std::max(rows_.foot.width / 4, 7 * plain_.size));
             texts.push_back(
-                labelled(who, roomOfSide > 18 * plain_.size ? clauses({name, numbers}, words) : name, words));
+                isCrowded && !facts_.sides[side].decides
+                    ? std::string()
+                    : labelled(who, roomOfSide > 18 * plain_.size ? clauses({name, numbers}, words) : name, words));
         }
         return texts;
     }
