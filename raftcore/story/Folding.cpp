@@ -104,7 +104,7 @@ Steps withoutShortWaits(const Steps& steps, const IsPinned& isPinned) {
         };
         const auto next =
             step->text.source == kOfEarlierTerm ? std::find_if(std::next(step), steps.end(), isNews) : steps.end();
-        if (next == steps.end() || next->kind != Kind::committed || (isPinned && isPinned(step->event)))
+        if (next == steps.end() || next->kind != Kind::committed || isPinned(step->event))
             result.push_back(*step);
     }
     return result;
@@ -115,8 +115,7 @@ Steps withArrivalsInCommits(const Steps& steps, const IsPinned& isPinned) {
     const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
         const StoryStep& last = run.back();
         return isArrival(last) && last.text.source == kSent && next.kind == Kind::committed &&
-               !tellsSendingAndCommit(next) && next.commands.back() == last.commands.front() &&
-               !(isPinned && isPinned(last.event));
+               !tellsSendingAndCommit(next) && next.commands.back() == last.commands.front() && !isPinned(last.event);
     };
     return mergedRuns(steps, continues, [](StepRun run) {
         StoryStep all = unionOf(run, Kind::committed);
@@ -131,7 +130,7 @@ void awaitCopies(Steps& steps, const IsPinned& isPinned) {
     StoryStep* last = nullptr;
     for (StoryStep& step : steps) {
         if (step.text.source == kHeldByFew && last && last->kind == Kind::stuck && last->commands == step.commands &&
-            !(isPinned && isPinned(last->event)))
+            !isPinned(last->event))
             std::tie(last->event, last->time) = std::tie(step.event, step.time);
         last = step.isMinor ? last : &step;
     }
@@ -404,9 +403,9 @@ ServerId serverOfBoth(const StoryStep& one, const StoryStep& other) {
 }
 
 /// "S3 loses its links to S1, S2 and S4.", and what the last of these steps says about the cluster.
-Steps withCutsAsOne(const Steps& steps, const Cluster& names) {
-    const auto continues = [](StepRun run, const StoryStep& next) {
-        if (run.back().text.source != kLinkIsCut || next.text.source != kLinkIsCut ||
+Steps withCutsAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+        if (run.back().text.source != kLinkIsCut || isPinned(run.back().event) || next.text.source != kLinkIsCut ||
             next.time - run.back().time >= kQuickSuccession)
             return false;
         const ServerId hub = serverOfBoth(run.front(), run.size() > 1 ? run[1] : next);
@@ -431,9 +430,10 @@ Steps withCutsAsOne(const Steps& steps, const Cluster& names) {
 }
 
 /// To move a partition, people heal the network and split it again at the same moment.
-Steps withMovedPartitions(const Steps& steps) {
-    const auto continues = [](StepRun run, const StoryStep& next) {
-        return run.back().text.source == kHeals && next.text.source == kCutsOff && next.time == run.back().time;
+Steps withMovedPartitions(const Steps& steps, const IsPinned& isPinned) {
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+        return run.back().text.source == kHeals && !isPinned(run.back().event) && next.text.source == kCutsOff &&
+               next.time == run.back().time;
     };
     return mergedRuns(steps, continues, [](StepRun run) {
         StoryStep moved = run.back();
@@ -559,7 +559,8 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withLaterLeadersAsOne(steps);
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutShortWaits(steps, isPinned), end)));
     steps = withLossesAsOne(withCrashesAsOne(withRepairsAsOne(steps, end), end), end);
-    steps = withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(withCutsAsOne(withMovedPartitions(steps), end))));
+    steps = withCutsAsOne(withMovedPartitions(steps, isPinned), end, isPinned);
+    steps = withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(steps)));
     nameShutdowns(steps);
     return withTimeoutsAsOne(withArrivalsInCommits(steps, isPinned), end);
 }

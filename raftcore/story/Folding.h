@@ -19,7 +19,9 @@ using IsPinned = std::function<bool(EventIndex)>;
 /// The story in few steps, at most one for each event. Elections become their outcome unless they are the subject, a
 /// command and its commit become one step, and neighbours of one kind merge. A merged step has the moment of its last
 /// part. `end` gives the servers their names.
-std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, const IsPinned& isPinned = {});
+std::vector<StoryStep> folded(
+    std::vector<StoryStep> steps, const Cluster& end,
+    const IsPinned& isPinned = [](EventIndex /*event*/) { return false; });
 
 /// Adds how things stand at the end, unless the last step has said all that matters.
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end);

@@ -344,4 +344,12 @@ TEST_F(MixedScenes, AnUntickedPanelLeavesItsElectionToTheNextOne) {
     EXPECT_TRUE(has(texts(StepsFor::figure), "S2 wins term 2")) << raft::listOf(texts(StepsFor::figure), "\n");
 }
 
+TEST_F(MixedScenes, AStepWithASavedTickIsNotMergedIntoTheNext) {
+    act(R"({"at": 300, "do": "cut", "from": 3, "to": 1}, {"at": 305, "do": "cut", "from": 3, "to": 2})", 70, 5);
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), source_->moment(history().actions().front().event + 1), true);
+    open(raft::withStory(run_, choice));
+    EXPECT_TRUE(has(texts(), "The link between S3 and S1 is cut."));
+}
+
 } // namespace raftarium
