@@ -31711,5 +31711,17 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%1 times out early, and asks for votes.</source>
         <translation>Der Timer von %1 läuft vorzeitig ab, und %1 bittet um Stimmen.</translation>
     </message>
+    <message>
+        <source>%1 is to become a learner, without a vote.</source>
+        <translation>%1 soll Learner werden, ohne Stimme.</translation>
+    </message>
+    <message>
+        <source>The election timer of %1 runs out early.</source>
+        <translation>Der Wahltimer von %1 läuft vorzeitig ab.</translation>
+    </message>
+    <message>
+        <source>Failed elections have raised the term to %1.</source>
+        <translation>Gescheiterte Wahlen haben den Term auf %1 erhöht.</translation>
+    </message>
 </context>
 </TS>

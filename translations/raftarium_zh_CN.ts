@@ -31679,5 +31679,17 @@ Click to go to the event that wrote it.</source>
         <source>%1 times out early, and asks for votes.</source>
         <translation>%1 提前超时，请求投票。</translation>
     </message>
+    <message>
+        <source>%1 is to become a learner, without a vote.</source>
+        <translation>%1 将成为学习者，没有投票权。</translation>
+    </message>
+    <message>
+        <source>The election timer of %1 runs out early.</source>
+        <translation>%1 的选举计时器提前到期。</translation>
+    </message>
+    <message>
+        <source>Failed elections have raised the term to %1.</source>
+        <translation>失败的选举已把任期抬高到 %1。</translation>
+    </message>
 </context>
 </TS>

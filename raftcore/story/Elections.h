@@ -19,6 +19,8 @@ public:
     void observe(const Telling& telling);
     /// Links or servers have changed, so who cannot win is news again.
     void forgetFailures();
+    /// 0 if no victory is known.
+    [[nodiscard]] Term lastWonTerm() const { return won_; }
 
 private:
     /// What a server was after its last event.

@@ -562,6 +562,12 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withCutsAsOne(withMovedPartitions(steps, isPinned), end, isPinned);
     steps = withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(steps)));
     nameShutdowns(steps);
+    for (StoryStep& step : steps) {
+        // Under a working leader, a plain timeout would have no reason.
+        if (step.text.source == kTimerRunsOut && says(step.text, kHearsOfTermFrom) &&
+            end.timing().electionTimers == TimerMode::automatic)
+            step.text.source = kTimerRunsOutEarly;
+    }
     return withTimeoutsAsOne(withArrivalsInCommits(steps, isPinned), end);
 }
 

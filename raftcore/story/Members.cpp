@@ -66,8 +66,10 @@ static void nameDifference(const Telling& telling, const ServerSet& before) {
     else if (!added.empty() && removed.empty())
         step->text = counted(added.size(), QT_TRANSLATE_NOOP("text", "%1 is to become a voter."),
                              QT_TRANSLATE_NOOP("text", "%1 are to become voters."), {names.front()});
-    else if (added.empty() && !removed.empty() &&
-             telling.event.action->as<action::ChangeConfiguration>()->learners.empty())
+    else if (const auto& learners = telling.event.action->as<action::ChangeConfiguration>()->learners;
+             added.empty() && removed.size() == 1 && std::count(learners.begin(), learners.end(), *removed.begin()) > 0)
+        step->text = {QT_TRANSLATE_NOOP("text", "%1 is to become a learner, without a vote."), {names.back()}};
+    else if (added.empty() && !removed.empty() && learners.empty())
         step->text = counted(removed.size(), QT_TRANSLATE_NOOP("text", "%1 is to leave the cluster."),
                              QT_TRANSLATE_NOOP("text", "%1 are to leave the cluster."), {names.back()});
 }

@@ -32,6 +32,9 @@ inline constexpr const char* kHeals = QT_TRANSLATE_NOOP("text", "The network hea
 inline constexpr const char* kLastMessage =
     QT_TRANSLATE_NOOP("text", "%1 gets %3 from a message that %2 sent before its crash.");
 inline constexpr const char* kReadThroughLog = QT_TRANSLATE_NOOP("text", "This read went through the log.");
+inline constexpr const char* kTimerRunsOutEarly = QT_TRANSLATE_NOOP("text", "The election timer of %1 runs out early.");
+inline constexpr const char* kLearnerDoesNotCount = QT_TRANSLATE_NOOP("text", "The learner %1 does not count.");
+inline constexpr const char* kLearnersDoNotCount = QT_TRANSLATE_NOOP("text", "The learners %1 do not count.");
 inline constexpr const char* kLinkIsCut = QT_TRANSLATE_NOOP("text", "The link between %1 and %2 is cut.");
 inline constexpr const char* kIsCutOneWay = QT_TRANSLATE_NOOP("text", "Messages from %1 no longer get to %2.");
 inline constexpr const char* kNewVoters = QT_TRANSLATE_NOOP("text", "The voters are to be %1.");

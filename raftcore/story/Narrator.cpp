@@ -159,8 +159,7 @@ static Text uncountedText(const Cluster& cluster) {
         cluster.leader() == 0 ? ServerSet() : cluster.server(cluster.leader()).configuration.learners;
     if (learners.empty())
         return {};
-    return counted(learners.size(), QT_TRANSLATE_NOOP("text", "The learner %1 does not count."),
-                   QT_TRANSLATE_NOOP("text", "The learners %1 do not count."), {serverNames(learners, cluster)});
+    return counted(learners.size(), kLearnerDoesNotCount, kLearnersDoNotCount, {serverNames(learners, cluster)});
 }
 
 /// The attempts of a server that was cut off are told once, so this says where they have led.
@@ -251,6 +250,16 @@ static Text stillCutOffText(const Telling& telling, Prospect now) {
     return {kIsStillCutOff, {telling.name()}};
 }
 
+/// Only the first of the elections without a majority is told, so this says where they have led.
+static Text raisedTermText(const Cluster& cluster, Term won) {
+    Term highest = 0;
+    for (const Host& host : cluster.hosts())
+        highest = std::max(highest, host.server.state().persistent.currentTerm);
+    if (won == 0 || highest <= won + 2)
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "Failed elections have raised the term to %1."), {number(highest)}};
+}
+
 /// What a fault or a restart means if the cluster stays in the trouble that it was in.
 static Text lastingTroubleText(const Cluster& cluster, Prospect prospect, bool isFault, bool wasReplaceable) {
     if (prospect == Prospect::electionPossible)
@@ -295,6 +304,8 @@ void Narrator::observeAction(const Telling& telling) {
         addSentences(step->text, {QT_TRANSLATE_NOOP("text", "%1 is not a member, so the cluster does not miss it."),
                                   {telling.cluster.nameOf(stop->server)}});
     } else if (changesLinks && (now != prospect_ || isHarmless) && now != Prospect::unknown) {
+        if (prospect_ == Prospect::electionImpossible && now == Prospect::electionPossible)
+            addSentences(step->text, raisedTermText(telling.cluster, elections_.lastWonTerm()));
         addSentences(step->text, prospectText(telling.cluster, now, prospect_));
         addSentences(step->text, isFault ? Text() : backInTimeText(telling, now));
         addSentences(step->text, uncountedText(telling.cluster));

@@ -31,6 +31,7 @@ int importanceOf(Kind kind) {
         return 7;
     case Kind::read:
     case Kind::configuration:
+    case Kind::snapshot:
         return 6;
     case Kind::action:
     case Kind::start:
@@ -40,7 +41,6 @@ int importanceOf(Kind kind) {
         return 4;
     case Kind::command:
     case Kind::stepsDown:
-    case Kind::snapshot:
     case Kind::noWinner:
         return 3;
     case Kind::election:

@@ -72,7 +72,7 @@ static Text withoutTimeout(const StoryStep& step) {
     for (Text& each : sentences) {
         if (each.source == kTimesOutWithVote || each.source == kTimesOutWithVotes)
             each.source = each.source == kTimesOutWithVote ? kWinsWithVote : kWinsWithVotes;
-        if (each.source != kTimerRunsOut && each.source != kHearsNoLeader)
+        if (each.source != kTimerRunsOut && each.source != kTimerRunsOutEarly && each.source != kHearsNoLeader)
             addSentences(text, std::move(each));
     }
     return text;
@@ -161,16 +161,17 @@ Text shortestTextOf(const StoryStep& step) {
         return victory == later.end() ? text : *victory;
     }
     // A crown must not vanish without a word or without its cause, and a log must not grow without one.
-    if (step.kind == Kind::stepsDown || step.kind == Kind::caughtUp || text.source == kLastMessage ||
-        text.source == kAsksThoughRemoved || !stepDownOf(step).empty())
+    if (step.kind == Kind::stepsDown || step.kind == Kind::caughtUp || step.kind == Kind::snapshot ||
+        text.source == kLastMessage || text.source == kAsksThoughRemoved || !stepDownOf(step).empty())
         return text;
     const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
     if (step.kind != Kind::action && !isSending)
         return {};
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
     for (const Text& each : step.text.next) {
-        if (each.source == kBackInTime || each.source == kIsStillCutOff || each.source == kFirstLearner ||
-            each.source == kFirstLearners || each.source == kBeginsJointInShort)
+        if (each.source == kLearnerDoesNotCount || each.source == kLearnersDoNotCount || each.source == kBackInTime ||
+            each.source == kIsStillCutOff || each.source == kFirstLearner || each.source == kFirstLearners ||
+            each.source == kBeginsJointInShort)
             addSentences(text, each);
     }
     return text;

@@ -43,7 +43,8 @@ raft::EventIndex turningPointOf(const Story& story, const raft::Timeline& timeli
     std::vector<raft::EventIndex> routine;
     // What comes before the first action only sets the scene.
     auto first = std::ranges::find_if(story, [](const raft::StoryStep& each) {
-        return each.kind == Kind::action || each.text.source == raft::story::kTimerRunsOut;
+        return each.kind == Kind::action || each.text.source == raft::story::kTimerRunsOut ||
+               each.text.source == raft::story::kTimerRunsOutEarly;
     });
     if (first == story.end())
         first = story.begin();

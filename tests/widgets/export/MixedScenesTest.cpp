@@ -352,4 +352,32 @@ TEST_F(MixedScenes, AStepWithASavedTickIsNotMergedIntoTheNext) {
     EXPECT_TRUE(has(texts(), "The link between S3 and S1 is cut."));
 }
 
+TEST_F(MixedScenes, ATimeoutThatDeposesAWorkingLeaderIsSaidToBeEarly) {
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "timeout", "server": 1})", 55);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "out early")) << raft::listOf(told, "\n");
+}
+
+TEST_F(MixedScenes, AVoterThatBecomesALearnerIsNamed) {
+    act(R"({"at": 300, "do": "changeConfiguration", "voters": [2, 3, 4], "learners": [1], "method": "joint"})", 80, 4,
+        R"({"jointConsensus": true})");
+    EXPECT_TRUE(has(texts(), "S1 is to become a learner, without a vote."));
+}
+
+TEST_F(MixedScenes, TheEndOfAnOutageSaysHowFarTheTermHasRisen) {
+    act(R"({"at": 290, "do": "stop", "server": 1}, {"at": 559, "do": "stop", "server": 3},
+           {"at": 2115, "do": "restart", "server": 1})",
+        140, 4);
+    EXPECT_TRUE(has({stepWith("S1 restarts").text}, "Failed elections have raised the term to"));
+}
+
+TEST_F(MixedScenes, AFigureKeepsASnapshotAndWhyItIsSent) {
+    act(R"({"at": 327, "do": "stop", "server": 1}, )" + write(468, "x=1") + ", " + write(659, "y=2") +
+            R"(, {"at": 898, "do": "snapshot", "server": 2}, {"at": 1039, "do": "stop", "server": 3},
+           {"at": 1482, "do": "restart", "server": 1})",
+        130, 3, R"({"snapshots": {"everyEntries": 100}})");
+    for (const char* words : {"S2 takes a snapshot", "and sends its snapshot"})
+        EXPECT_TRUE(has(texts(StepsFor::figure), words)) << raft::listOf(texts(StepsFor::figure), "\n");
+}
+
 } // namespace raftarium
