@@ -50,9 +50,15 @@ StoryStep commandsAsOne(StepRun run, const Cluster& names) {
     } else if (sent == committed && isNamed && all.servers.size() == 1) {
         all.text = counted(sent, kOneCommitted, kSomeCommitted, arguments);
     } else {
-        all.text =
-            counted(committed, QT_TRANSLATE_NOOP("text", "%1 is committed."),
-                    QT_TRANSLATE_NOOP("text", "%1 are committed."), {commandNames(all.commands, Place::atBeginning)});
+        // Others among those committed were sent in an earlier step.
+        if (isNamed && sent > 0 && all.servers.size() == 1) {
+            Steps arrivals;
+            std::copy_if(run.begin(), run.end(), std::back_inserter(arrivals), isArrival);
+            all.text = {kSent, {arguments.front(), commandNames(unionOf(arrivals, Kind::command).commands)}};
+        }
+        addSentences(all.text, counted(committed, QT_TRANSLATE_NOOP("text", "%1 is committed."),
+                                       QT_TRANSLATE_NOOP("text", "%1 are committed."),
+                                       {commandNames(all.commands, Place::atBeginning)}));
     }
     return all;
 }
@@ -115,7 +121,8 @@ Steps withArrivalsInCommits(const Steps& steps, const IsPinned& isPinned) {
     const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
         const StoryStep& last = run.back();
         return isArrival(last) && last.text.source == kSent && next.kind == Kind::committed &&
-               !tellsSendingAndCommit(next) && next.commands.back() == last.commands.front() && !isPinned(last.event);
+               !tellsSendingAndCommit(next) && next.text.source != kSent &&
+               next.commands.back() == last.commands.front() && !isPinned(last.event);
     };
     return mergedRuns(steps, continues, [](StepRun run) {
         StoryStep all = unionOf(run, Kind::committed);

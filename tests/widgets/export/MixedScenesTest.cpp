@@ -380,4 +380,14 @@ TEST_F(MixedScenes, AFigureKeepsASnapshotAndWhyItIsSent) {
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << raft::listOf(texts(StepsFor::figure), "\n");
 }
 
+TEST_F(MixedScenes, ACommandThatArrivesJustBeforeAnotherCommitIsStillTold) {
+    act(R"({"at": 237.171, "do": "submit", "server": 3, "command": "seat=Ann"},
+           {"at": 394.948, "do": "submit", "server": 3, "command": "seat=Bob"}, {"do": "timeout", "server": 1},
+           {"at": 705.284, "do": "submit", "server": 1, "command": "meal=fish"},
+           {"at": 724.505, "do": "submit", "server": 1, "command": "seat=Bob"})",
+        148, 4);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "A client sends seat=Bob to S1.")) << raft::listOf(told, "\n");
+}
+
 } // namespace raftarium
