@@ -48,6 +48,16 @@ QAction* ActionMenus::add(QMenu& menu, const QString& text, const raft::Action& 
     return addEntry(menu, text, impossible.isEmpty() ? whyIdle : impossible, [this, action] { session_.act(action); });
 }
 
+void ActionMenus::addWithOption(QMenu& menu, const QString& text, const raft::Action& action,
+                                const raft::Action& switchingOn) {
+    raft::Cluster tried = session_.cluster();
+    if (tried.hasGuests() || tried.check(action) || !session_.whyNot(switchingOn).isEmpty() ||
+        !tried.act(switchingOn) || !tried.check(action))
+        add(menu, text, action);
+    else
+        menu.addAction(text, this, [this, action, switchingOn] { session_.actAll({switchingOn, action}); });
+}
+
 void ActionMenus::addChoice(QMenu& menu, const QString& text, const raft::Action& action, bool isMade) {
     QAction* entry = add(menu, text, action);
     entry->setCheckable(true);
@@ -195,7 +205,9 @@ void ActionMenus::fillLeadership(QMenu& menu, const raft::Host& host) {
     const bool leads = host.server.state().role == raft::Role::leader;
     add(menu, tr("Heartbeat now"), raft::action::Heartbeat{server},
         leads ? QString() : tr("%1 does not lead; only a leader sends heartbeats").arg(who));
-    add(menu, tr("Transfer leadership to %1").arg(who), raft::action::Transfer{server});
+    raft::action::SetOptions transfers{};
+    transfers.leadershipTransfer = true;
+    addWithOption(menu, tr("Transfer leadership to %1").arg(who), raft::action::Transfer{server}, transfers);
     fillPriority(*menu.addMenu(tr("Priority in elections")), server);
 }
 
@@ -215,7 +227,9 @@ void ActionMenus::fillFaults(QMenu& menu, const raft::Host& host) {
 }
 
 void ActionMenus::fillSettings(QMenu& menu, raft::ServerId server) {
-    add(menu, tr("Take a snapshot"), raft::action::TakeSnapshot{server});
+    raft::action::SetOptions onRequest{};
+    onRequest.snapshots = {.on = true, .everyEntries = 0};
+    addWithOption(menu, tr("Take a snapshot"), raft::action::TakeSnapshot{server}, onRequest);
     const auto& starting = session_.timeline().configuration().servers;
     const bool hasName =
         std::any_of(starting.begin(), starting.end(), [server](const auto& each) { return each.id == server; });

@@ -355,6 +355,21 @@ TEST_F(ProtocolTest, LeadershipIsHandedOverByTheMenuOfTheSuccessor) {
     EXPECT_EQ(cluster().leader(), other);
 }
 
+TEST_F(ProtocolTest, AHandoverAndASnapshotSwitchOnWhatTheyNeed) {
+    const raft::ServerId other = electLeader() == 1 ? 2 : 1;
+    session().act(raft::action::Submit{raft::Command::parse("set x 1").value(), 0});
+    session().seekTime(cluster().now() + 200'000, 1000);
+    ASSERT_FALSE(cluster().options().leadershipTransfer || cluster().options().snapshots.on);
+
+    chooseFromStage(scene::serverId(other), {"Leadership", QStringLiteral("Transfer leadership to S%1").arg(other)});
+    session().seekTime(cluster().now() + 200'000, 1000);
+    chooseFromStage(scene::serverId(other), {"Snapshot, name and options", "Take a snapshot"});
+
+    EXPECT_EQ(cluster().leader(), other);
+    EXPECT_EQ(host(other).server.state().persistent.snapshotIndex(), 1U);
+    EXPECT_EQ(cluster().options().snapshots.everyEntries, 0U) << "no server takes one by itself";
+}
+
 TEST_F(ProtocolTest, ADiskIsSlowedRepairedFilledAndLostByMenuAsFieldsShow) {
     electLeader();
 
