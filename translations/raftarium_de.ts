@@ -29705,10 +29705,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Jeder neue Versuch erhöht seinen Term.</translation>
     </message>
     <message>
-        <source>%1 does not know that it was removed, and keeps asking for votes.</source>
-        <translation>%1 weiß nicht, dass er entfernt wurde, und bittet weiter um Stimmen.</translation>
-    </message>
-    <message>
         <source>%1 installs a newer snapshot, up to entry %2.</source>
         <translation>%1 installiert einen neueren Snapshot, bis Eintrag %2.</translation>
     </message>
@@ -31470,16 +31466,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Nach einem Neustart muss ein Server wieder erfahren, was committet ist</translation>
     </message>
     <message>
-        <source>After this refusal, it tries from index %1 instead of %2.</source>
-        <translation>Nach dieser Ablehnung versucht er es ab Index %1 statt %2.</translation>
-    </message>
-    <message>
         <source>%1 begins a joint configuration of the old and the new voters.</source>
         <translation>%1 beginnt eine gemeinsame Konfiguration der alten und der neuen Wähler.</translation>
-    </message>
-    <message>
-        <source>A new leader searches back to where the logs match</source>
-        <translation>Ein neuer Leader sucht rückwärts, bis die Logs übereinstimmen</translation>
     </message>
     <message>
         <source>Now there is a match, and the missing entries follow.</source>
@@ -31692,14 +31680,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hört den Leader noch, zählt aber nicht mehr für eine Mehrheit.</translation>
     </message>
     <message>
-        <source>an early timeout</source>
-        <translation>ein vorzeitiger Timeout</translation>
-    </message>
-    <message>
-        <source> early timeouts</source>
-        <translation> vorzeitige Timeouts</translation>
-    </message>
-    <message>
         <source>The network splits into the groups %1.</source>
         <translation>Das Netz zerfällt in die Gruppen %1.</translation>
     </message>
@@ -31722,6 +31702,39 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Failed elections have raised the term to %1.</source>
         <translation>Gescheiterte Wahlen haben den Term auf %1 erhöht.</translation>
+    </message>
+    <message>
+        <source>Messages of a higher term have waited for it.</source>
+        <translation>Nachrichten eines höheren Terms haben auf ihn gewartet.</translation>
+    </message>
+    <message>
+        <source>After a refusal, it tries from index %1 instead of %2.</source>
+        <translation>Nach einer Ablehnung versucht er es ab Index %1 statt %2.</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit the change.</source>
+        <translation>%1 kann die Änderung nicht committen.</translation>
+    </message>
+    <message>
+        <source>%1 does not know that it was removed, and asks for votes.</source>
+        <translation>%1 weiß nicht, dass er entfernt wurde, und bittet um Stimmen.</translation>
+    </message>
+    <message>
+        <source>After more failed elections, %1 wins term %2.</source>
+        <translation>Nach weiteren gescheiterten Wahlen gewinnt %1 Term %2.</translation>
+    </message>
+    <message>
+        <source>a forced timeout</source>
+        <translation>ein erzwungener Timeout</translation>
+    </message>
+    <message>
+        <source> forced timeouts</source>
+        <translation> erzwungene Timeouts</translation>
+    </message>
+    <message>
+        <source>waits</source>
+        <extracomment>Beside a message for a server that is paused</extracomment>
+        <translation>wartet</translation>
     </message>
 </context>
 </TS>

@@ -29673,10 +29673,6 @@ Click to go to the event that wrote it.</source>
         <translation>每尝试一次，它的任期就加一。</translation>
     </message>
     <message>
-        <source>%1 does not know that it was removed, and keeps asking for votes.</source>
-        <translation>%1 不知道自己已被移除，仍在不断请求投票。</translation>
-    </message>
-    <message>
         <source>%1 installs a newer snapshot, up to entry %2.</source>
         <translation>%1 安装更新的快照，直到条目 %2。</translation>
     </message>
@@ -31438,16 +31434,8 @@ Click to go to the event that wrote it.</source>
         <translation>重启的服务器必须重新得知哪些已提交</translation>
     </message>
     <message>
-        <source>After this refusal, it tries from index %1 instead of %2.</source>
-        <translation>这次被拒绝后，它改从索引 %1 而不是 %2 开始尝试。</translation>
-    </message>
-    <message>
         <source>%1 begins a joint configuration of the old and the new voters.</source>
         <translation>%1 开始一个由新旧投票成员组成的联合配置。</translation>
-    </message>
-    <message>
-        <source>A new leader searches back to where the logs match</source>
-        <translation>新领导者向前回溯，直到日志一致</translation>
     </message>
     <message>
         <source>Now there is a match, and the missing entries follow.</source>
@@ -31660,14 +31648,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 仍能收到领导者的消息，但不再计入多数派。</translation>
     </message>
     <message>
-        <source>an early timeout</source>
-        <translation>一次提前超时</translation>
-    </message>
-    <message>
-        <source> early timeouts</source>
-        <translation> 次提前超时</translation>
-    </message>
-    <message>
         <source>The network splits into the groups %1.</source>
         <translation>网络分成了这几组：%1。</translation>
     </message>
@@ -31690,6 +31670,39 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Failed elections have raised the term to %1.</source>
         <translation>失败的选举已把任期抬高到 %1。</translation>
+    </message>
+    <message>
+        <source>Messages of a higher term have waited for it.</source>
+        <translation>有更高任期的消息在等着它。</translation>
+    </message>
+    <message>
+        <source>After a refusal, it tries from index %1 instead of %2.</source>
+        <translation>被拒绝后，它改从索引 %1 而不是 %2 开始尝试。</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit the change.</source>
+        <translation>%1 无法提交这次变更。</translation>
+    </message>
+    <message>
+        <source>%1 does not know that it was removed, and asks for votes.</source>
+        <translation>%1 不知道自己已被移除，仍在请求投票。</translation>
+    </message>
+    <message>
+        <source>After more failed elections, %1 wins term %2.</source>
+        <translation>又有几次选举失败后，%1 赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>a forced timeout</source>
+        <translation>一次强制超时</translation>
+    </message>
+    <message>
+        <source> forced timeouts</source>
+        <translation> 次强制超时</translation>
+    </message>
+    <message>
+        <source>waits</source>
+        <extracomment>Beside a message for a server that is paused</extracomment>
+        <translation>等待中</translation>
     </message>
 </context>
 </TS>

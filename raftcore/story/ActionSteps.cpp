@@ -122,6 +122,13 @@ private:
                                      {nameOf(id), commandNames(step.commands)}});
         else if (telling_.isSound && action_.is<action::Restart>())
             addSentences(step.text, kKeptOnDisk);
+        // That is why its term is about to jump. A pre-vote names a term that has not begun.
+        const auto hasWaited = [this, id](const InFlight& each) {
+            return each.arrived && each.message->to == id && each.message->kind() != MessageKind::preVote &&
+                   each.message->term > cluster_.server(id).persistent.currentTerm;
+        };
+        if (std::any_of(cluster_.inFlight().begin(), cluster_.inFlight().end(), hasWaited))
+            addSentences(step.text, QT_TRANSLATE_NOOP("text", "Messages of a higher term have waited for it."));
         return true;
     }
 
@@ -345,7 +352,7 @@ private:
         if (action_.is<action::Transfer>())
             return say(QT_TRANSLATE_NOOP("text", "The leader is asked to transfer its leadership."));
         if (const auto* add = action_.as<action::AddServer>())
-            return sayOf(add->server, QT_TRANSLATE_NOOP("text", "%1 is to join the cluster."));
+            return sayOf(add->server, kIsToJoin);
         if (const auto* remove = action_.as<action::RemoveServer>())
             return sayOf(remove->server, QT_TRANSLATE_NOOP("text", "%1 is to leave the cluster."));
         if (const auto* promote = action_.as<action::Promote>())

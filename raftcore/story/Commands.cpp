@@ -206,18 +206,22 @@ void Commands::noteDeletions(const Telling& telling, Index from) {
 /// A client gives each attempt its session's numbers.
 static bool isSameOrder(const Command& one, const Command& other) { return one.text() == other.text(); }
 
+/// Whether two entries would be taken for one, because a story has the same name for both.
+static bool areDuplicates(const Entry& one, const Entry& other) {
+    return one.command()->isNamed() && isSameOrder(*one.command(), *other.command());
+}
+
 /// The same command can be the leader's last one, or one that is not committed yet. Others are no cause for confusion.
-Index Commands::twinOf(const Telling& telling, const IndexedEntry& command) const {
+Index Commands::duplicateOf(const Telling& telling, const IndexedEntry& command) const {
     constexpr Index kFarthest = 8;
     const Log& log = telling.state().persistent.log;
-    const Command& words = *command.entry.command();
-    if (!words.isNamed() || words.kind == CommandKind::get)
+    if (command.entry.command()->kind == CommandKind::get)
         return 0;
     bool isLast = true;
     for (Index index = command.index - 1; log.has(index) && index + kFarthest > command.index; --index) {
         if (!isCommandEntry(log.at(index)))
             continue;
-        if ((std::exchange(isLast, false) || index > committed_) && isSameOrder(*log.at(index).command(), words))
+        if ((std::exchange(isLast, false) || index > committed_) && areDuplicates(command.entry, log.at(index)))
             return index;
     }
     return 0;
@@ -255,8 +259,8 @@ void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, 
         addSentences(text, {open.awaited.empty() ? QT_TRANSLATE_NOOP("text", "%1 cannot commit that.") : kCopiesOnlyTo,
                             {telling.name(), serverNames(open.awaited, cluster)}});
         addSentences(text, shortfall);
-    } else if (open.twin = isByHand ? twinOf(telling, command) : 0; open.twin != 0) {
-        addSentences(text, {kAppendsTwin, {telling.name(), number(open.twin), number(command.index)}});
+    } else if (open.sameAs = isByHand ? duplicateOf(telling, command) : 0; open.sameAs != 0) {
+        addSentences(text, {kAppendsDuplicate, {telling.name(), number(open.sameAs), number(command.index)}});
     }
     telling.tell(isStuck ? StoryKind::stuck : StoryKind::command, std::move(text), {id}, {command});
 }
@@ -380,11 +384,9 @@ void Commands::commit(const Telling& telling) {
         tellLost(telling, replaced, true);
 }
 
-static bool hasTwins(const std::vector<IndexedEntry>& commands) {
-    const auto areTwins = [](const IndexedEntry& a, const IndexedEntry& b) {
-        return a.entry.command()->isNamed() && isSameOrder(*a.entry.command(), *b.entry.command());
-    };
-    return std::adjacent_find(commands.begin(), commands.end(), areTwins) != commands.end();
+static bool hasDuplicates(const std::vector<IndexedEntry>& commands) {
+    const auto areSame = [](const IndexedEntry& a, const IndexedEntry& b) { return areDuplicates(a.entry, b.entry); };
+    return std::adjacent_find(commands.begin(), commands.end(), areSame) != commands.end();
 }
 
 /// Says whether each compare-and-set among these committed commands finds what it expects. Empty if that is not known.
@@ -407,7 +409,7 @@ static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>
         if (isSwap(entry) && value && !store.knows(*command) &&
             std::count(commands.begin(), commands.end(), entry) > 0) {
             // Two commands with the same words would be taken for one.
-            const IndexedEntry named = hasTwins(commands) ? IndexedEntry{index} : entry;
+            const IndexedEntry named = hasDuplicates(commands) ? IndexedEntry{index} : entry;
             const std::vector<std::string> words{commandNames({named}, Place::atBeginning),
                                                  shortened(printable(command->key), 24),
                                                  shortened(printable(*value), 24)};
@@ -502,16 +504,17 @@ static Text roleOfAbsentCopies(const Telling& telling) {
 }
 
 /// Says which of two equal commands is meant, if only one is among those just committed.
-Text Commands::twinsText(const std::vector<IndexedEntry>& committed) const {
+Text Commands::duplicatesText(const std::vector<IndexedEntry>& committed) const {
     for (const auto& [key, open] : open_) {
-        if (open.twin >= committed.front().index && open.twin <= committed.back().index)
+        if (open.sameAs >= committed.front().index && open.sameAs <= committed.back().index)
             return {QT_TRANSLATE_NOOP("text", "That includes entry %1, but not yet the same command in entry %2."),
-                    {number(open.twin), number(key.first)}};
+                    {number(open.sameAs), number(key.first)}};
     }
     const auto done = done_.find({committed.back().index, committed.back().entry.term});
-    if (done == done_.end() || done->second.twin == 0)
+    // A session can keep a command from being executed again.
+    if (done == done_.end() || done->second.sameAs == 0 || done->second.entry.command()->session != 0)
         return {};
-    return {kExecutedAgain, {number(done->second.twin)}};
+    return {kExecutedAgain, {number(done->second.sameAs)}};
 }
 
 void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> commands, bool hasOldEntries,
@@ -526,13 +529,12 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
     named_.erase(named_.begin(), named_.end() - static_cast<std::ptrdiff_t>(std::min(named_.size(), kRemembered)));
     Text text = counted(commands.size(), isAgain ? kCommittedAgain : QT_TRANSLATE_NOOP("text", "%1 is committed."),
                         QT_TRANSLATE_NOOP("text", "%1 are committed."), {commandNames(commands, Place::atBeginning)});
-    const bool areTwins = commands.size() == 2 && hasTwins(commands);
-    if (areTwins)
-
+    const bool isTwice = commands.size() == 2 && hasDuplicates(commands);
+    if (isTwice)
         text = {QT_TRANSLATE_NOOP("text", "%1 is committed twice."), {commandNames({commands.front()})}};
-    else if (const Text twins = twinsText(commands); !twins.empty())
-        addSentences(text, twins);
-    if (hasOldEntries && telling.isSound && !areTwins) {
+    else if (const Text duplicates = duplicatesText(commands); !duplicates.empty())
+        addSentences(text, duplicates);
+    if (hasOldEntries && telling.isSound && !isTwice) {
         addSentences(
             text, QT_TRANSLATE_NOOP(
                       "text", "A majority holds an entry of the leader's own term, and that commits all before it."));

@@ -42,7 +42,7 @@ private:
         /// Where it arrived; 0 if that is not known.
         ServerId leader = 0;
         /// The index of an entry with the same command that could be taken for this one; 0 if there is none.
-        Index twin = 0;
+        Index sameAs = 0;
     };
     using Key = std::pair<Index, Term>;
     /// Where a server's log ended after its last event.
@@ -56,7 +56,7 @@ private:
     void tellCommittedDeleted(const Telling& telling, Index from, Index last);
     void tellArrivalOverCommitted(const Telling& telling, Index kept);
     void tellArrival(const Telling& telling, const IndexedEntry& command, Open& open);
-    [[nodiscard]] Index twinOf(const Telling& telling, const IndexedEntry& command) const;
+    [[nodiscard]] Index duplicateOf(const Telling& telling, const IndexedEntry& command) const;
     static void tellCopies(const Telling& telling, const IndexedEntry& command, Open& open);
     void tellUnheard(const Telling& telling, const IndexedEntry& command, Open& open) const;
     void tellOpenAtCrash(const Telling& telling) const;
@@ -64,7 +64,7 @@ private:
     void tellLack(const Telling& telling) const;
     void commit(const Telling& telling);
     void tellCommitted(const Telling& telling, std::vector<IndexedEntry> commands, bool hasOldEntries, Time since);
-    [[nodiscard]] Text twinsText(const std::vector<IndexedEntry>& committed) const;
+    [[nodiscard]] Text duplicatesText(const std::vector<IndexedEntry>& committed) const;
     void tellLost(const Telling& telling, const std::vector<Key>& keys, bool isReplaced);
     void checkCopies(const Telling& telling);
 

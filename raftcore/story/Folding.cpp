@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/Folding.h"
 
-#include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/FoldedActions.h"
 #include "raftcore/story/FoldedElections.h"
 #include "raftcore/story/Followers.h"
 #include "raftcore/story/Members.h"
@@ -20,8 +20,6 @@ namespace {
 
 using namespace story;
 using Kind = StoryKind;
-
-constexpr const char* kAreDropped = QT_TRANSLATE_NOOP("text", "The messages from %1 to %2 are dropped.");
 
 // ---- Commands.
 
@@ -252,6 +250,14 @@ void placeFailedElections(Text& victory, bool areTold) {
     victory.arguments.back() = failures.arguments.front();
 }
 
+/// Whether these steps tell of a candidate without a majority since the last leader. Its attempts are not counted.
+static bool endsWithoutMajority(StepRun steps) {
+    const auto last = std::find_if(steps.rbegin(), steps.rend(), [](const StoryStep& each) {
+        return each.kind == Kind::leader || each.kind == Kind::noMajority;
+    });
+    return last != steps.rend() && last->kind == Kind::noMajority;
+}
+
 /// Whether these steps end with a split vote, or with the next candidacies that nobody has had a hand in.
 bool endsWithSplitVote(StepRun steps) {
     const auto last =
@@ -263,6 +269,7 @@ bool endsWithSplitVote(StepRun steps) {
 Steps withShortTexts(Steps steps, const Cluster& end) {
     const bool hasRandomTimeouts = end.timing().electionTimeout.low < end.timing().electionTimeout.high;
     bool areVotersNamed = false;
+    bool isJointExplained = false;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         Text& text = steps[i].text;
         areVotersNamed = text.source == kNewVoters || (areVotersNamed && text.source != kChangeCommitted);
@@ -279,6 +286,12 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
         std::erase_if(text.next, isCounted);
         const bool breaksTie = isVictory(text) && endsWithSplitVote(StepRun(steps).first(i));
         placeFailedElections(text, breaksTie || (i > 0 && steps[i - 1].kind == Kind::noWinner));
+        if (text.source == kWinsAfterFailures && endsWithoutMajority(StepRun(steps).first(i)))
+            text.source = kWinsAfterMoreFailures;
+        else if (text.source == kWinsAfterFailure && endsWithoutMajority(StepRun(steps).first(i)))
+            text.source = kWins;
+        if (says(text, kNeedsBothMajorities) && std::exchange(isJointExplained, true))
+            std::erase(text.next, Text(kNeedsBothMajorities));
         if (breaksTie && hasRandomTimeouts)
             addSentences(text, QT_TRANSLATE_NOOP("text", "Random timeouts have broken the tie."));
         // The step of the read says the same in plain words.
@@ -292,8 +305,8 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
 // ---- Moments.
 
 /// The end of a joint phase is a detail, unless somebody has acted or been elected since its beginning. Then it matters
-/// whose votes count.
-void markRoutineEndsOfJoint(Steps& steps) {
+/// whose votes count. A story with several changes or many actions leaves that detail out.
+void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
     bool isDisturbed = true;
     for (StoryStep& step : steps) {
         isDisturbed =
@@ -301,6 +314,14 @@ void markRoutineEndsOfJoint(Steps& steps) {
         if (step.text.source == kEndsJoint && !isDisturbed && !says(step.text, kLeadsWithoutVote))
             step.kind = Kind::detail;
     }
+    constexpr std::ptrdiff_t kFewActions = 3;
+    const auto isAction = [](const StoryStep& each) { return each.kind == Kind::action; };
+    const auto beginsJoint = [](const StoryStep& each) { return each.text.source == kBeginsJoint; };
+    if (std::count_if(steps.begin(), steps.end(), isAction) > kFewActions ||
+        std::count_if(steps.begin(), steps.end(), beginsJoint) > 1)
+        std::erase_if(steps, [&isPinned](const StoryStep& each) {
+            return each.text.source == kEndsJoint && each.kind == Kind::detail && !isPinned(each.event);
+        });
 }
 
 /// A read through the log needs no step for its commit, and nothing is told twice in a row.
@@ -315,166 +336,6 @@ Steps withoutDoubles(const Steps& steps) {
         return isAnswer || isHowItHears || (next.kind == Kind::command && next.text == last.text && !isArrival(next));
     };
     return mergedRuns(steps, continues, [](StepRun run) { return run.back(); });
-}
-
-/// That a majority is back, if one of these restarts has said so and the last one has not.
-Text majorityBackBefore(StepRun run) {
-    Text text;
-    for (const StoryStep& step : run) {
-        for (const Text& aside : step.text.next) {
-            if (aside.source == kReachesAgain || aside.source == kCanElectAgain)
-                text = &step == &run.back() ? Text() : aside;
-        }
-    }
-    // Its count is that of an earlier moment.
-    if (text.source == kReachesAgain)
-        text.source = kReachesAgainInShort;
-    return text;
-}
-
-/// "S1, S2 and S3 crash.", and what the last of these steps says about the cluster.
-Steps withCrashesAsOne(const Steps& steps, const Cluster& names) {
-    const auto continues = [](StepRun run, const StoryStep& next) {
-        return (next.text.source == kCrashes || next.text.source == kRestarts) &&
-               next.text.source == run.back().text.source && next.time - run.back().time < kQuickSuccession &&
-               next.commands == run.back().commands;
-    };
-    const auto firstCommit =
-        std::find_if(steps.begin(), steps.end(), [](const StoryStep& each) { return each.kind == Kind::committed; });
-    return mergedRuns(steps, continues, [&](StepRun run) {
-        StoryStep all = unionOf(run, Kind::action);
-        ServerSet servers;
-        for (const ServerId id : all.servers)
-            servers.insert(id);
-        const std::string subject = serverNames(servers, names);
-        const bool isCrash = run.back().text.source == kCrashes;
-        all.text = {isCrash ? kSeveralCrash : QT_TRANSLATE_NOOP("text", "%1 restart."), {subject}};
-        if (!all.commands.empty())
-            addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They lack %1."), {commandNames(all.commands)}});
-        else if (!isCrash && firstCommit != steps.end() && firstCommit->event < all.event)
-            addSentences(
-                all.text,
-                QT_TRANSLATE_NOOP(
-                    "text",
-                    "Their disks have kept term, vote and log. They must learn again how much of it is committed."));
-        // The first aside of a restart is about that one server.
-        const std::vector<Text>& asides = run.back().text.next;
-        for (std::size_t i = 0; i < asides.size(); ++i) {
-            if (asides[i].source != kKeptOnDisk && asides[i].source != kLedBefore &&
-                asides[i].source != kTimerBeginsAgain && (i > 0 || all.commands.empty()))
-                addSentences(all.text, asides[i]);
-        }
-        addSentences(all.text, majorityBackBefore(run));
-        return all;
-    });
-}
-
-/// "The messages from S2 to S1, S3 and S4 are dropped.", and the same for links that are cut in one direction.
-Steps withLossesAsOne(const Steps& steps, const Cluster& names) {
-    constexpr Time kSoon = 20'000;
-    const auto continues = [](StepRun run, const StoryStep& next) {
-        const StoryStep& last = run.back();
-        const auto share = [&](std::size_t end) {
-            return run.front().servers[end] == next.servers[end] && last.servers[end] == next.servers[end];
-        };
-        return (last.text.source == kIsDropped || last.text.source == kIsCutOneWay) &&
-               next.text.source == last.text.source && last.servers.size() == 2 && next.servers.size() == 2 &&
-               (share(0) || share(1)) && next.time - last.time < kSoon;
-    };
-    return mergedRuns(steps, continues, [&names](StepRun run) {
-        ServerSet senders;
-        ServerSet receivers;
-        for (const StoryStep& step : run) {
-            senders.insert(step.servers.front());
-            receivers.insert(step.servers.back());
-        }
-        StoryStep all = unionOf(run, Kind::action);
-        const bool isCut = run.back().text.source == kIsCutOneWay;
-        all.text = {isCut ? kIsCutOneWay : kAreDropped, {serverNames(senders, names), serverNames(receivers, names)}};
-        if (isCut)
-            all.text.next = run.back().text.next;
-        const auto carries = [](const StoryStep& each) { return !each.commands.empty(); };
-        if (std::all_of(run.begin(), run.end(), carries))
-            addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They carry %1."), {commandNames(all.commands)}});
-        else if (!all.commands.empty())
-            addSentences(all.text, {QT_TRANSLATE_NOOP("text", "Some carry %1."), {commandNames(all.commands)}});
-        return all;
-    });
-}
-
-/// The server that both steps are about; 0 if there is none.
-ServerId serverOfBoth(const StoryStep& one, const StoryStep& other) {
-    const auto shared =
-        std::find_first_of(one.servers.begin(), one.servers.end(), other.servers.begin(), other.servers.end());
-    return shared == one.servers.end() ? 0 : *shared;
-}
-
-/// "S3 loses its links to S1, S2 and S4.", and what the last of these steps says about the cluster.
-Steps withCutsAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
-    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
-        if (run.back().text.source != kLinkIsCut || isPinned(run.back().event) || next.text.source != kLinkIsCut ||
-            next.time - run.back().time >= kQuickSuccession)
-            return false;
-        const ServerId hub = serverOfBoth(run.front(), run.size() > 1 ? run[1] : next);
-        return std::count(next.servers.begin(), next.servers.end(), hub) > 0;
-    };
-    return mergedRuns(steps, continues, [&names](StepRun run) {
-        StoryStep all = unionOf(run, Kind::action);
-        const ServerId hub = serverOfBoth(run[0], run[1]);
-        ServerSet others;
-        for (const ServerId id : all.servers)
-            others.insert(id);
-        others.erase(hub);
-        all.text = {QT_TRANSLATE_NOOP("text", "%1 loses its links to %2."),
-                    {names.nameOf(hub), serverNames(others, names)}};
-        // That one follower no longer hears its leader would sound as if the others did.
-        for (const Text& aside : run.back().text.next) {
-            if (aside.source != kNoLongerHears)
-                addSentences(all.text, aside);
-        }
-        return all;
-    });
-}
-
-/// To move a partition, people heal the network and split it again at the same moment.
-Steps withMovedPartitions(const Steps& steps, const IsPinned& isPinned) {
-    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
-        return run.back().text.source == kHeals && !isPinned(run.back().event) && next.text.source == kCutsOff &&
-               next.time == run.back().time;
-    };
-    return mergedRuns(steps, continues, [](StepRun run) {
-        StoryStep moved = run.back();
-        moved.text.source = kNowCutsOff;
-        return moved;
-    });
-}
-
-/// One click stops a server and loses what it has sent. The run has the losses first, but people think of the crash.
-Steps withLossesOfCrash(const Steps& steps) {
-    const auto continues = [](StepRun run, const StoryStep& next) {
-        const StoryStep& last = run.back();
-        // Both sentences end with the senders and the receivers.
-        return (last.text.source == kIsDropped || last.text.source == kAreDropped) && next.text.source == kCrashes &&
-               next.time == last.time && last.text.arguments.end()[-2] == next.text.arguments.front();
-    };
-    return mergedRuns(steps, continues, [](StepRun run) {
-        StoryStep crash = run.back();
-        crash.text.source = QT_TRANSLATE_NOOP("text", "%1 crashes, and its last messages to %2 are lost.");
-        crash.text.arguments.push_back(run.front().text.arguments.back());
-        return crash;
-    });
-}
-
-/// Actions of one moment are one step if they are alike, or only settings. Others each need their picture: the second
-/// could hide or undo the first.
-Steps withActionsAsOne(const Steps& steps) {
-    constexpr std::size_t kMostJoined = 4;
-    const auto continues = [](StepRun run, const StoryStep& next) {
-        return run.back().kind == Kind::action && next.kind == Kind::action && next.time == run.back().time &&
-               run.size() < kMostJoined && next.event != run.back().event &&
-               (next.text.source == run.back().text.source || (next.servers.empty() && run.back().servers.empty()));
-    };
-    return mergedRuns(steps, continues, [](StepRun run) { return joined(run, Kind::action); });
 }
 
 Steps withOneStepPerEvent(const Steps& steps) {
@@ -504,52 +365,6 @@ Steps withOneStepPerEvent(const Steps& steps) {
     });
 }
 
-/// "S2 and S5 time out together, and ask for votes in term 2."
-Steps withTimeoutsAsOne(const Steps& steps, const Cluster& names) {
-    const auto asks = [](const StoryStep& step, const char* sentence) {
-        return step.text.source == kTimerRunsOut && step.text.next.size() == 1 &&
-               step.text.next.front().source == sentence;
-    };
-    const auto termOf = [](const StoryStep& step) { return step.text.next.front().arguments.back(); };
-    const auto continues = [&](StepRun run, const StoryStep& next) {
-        return asks(run.front(), kAsksForVotes) && asks(next, kAsksForVotesToo) && next.time == run.front().time &&
-               termOf(next) == termOf(run.front());
-    };
-    return mergedRuns(steps, continues, [&](StepRun run) {
-        StoryStep all = unionOf(run, Kind::action);
-        ServerSet candidates;
-        for (const ServerId id : all.servers)
-            candidates.insert(id);
-        all.text = {QT_TRANSLATE_NOOP("text", "%1 time out together, and ask for votes in term %2."),
-                    {serverNames(candidates, names), termOf(run.front())}};
-        return all;
-    });
-}
-
-/// Many blocked messages only steer a run to where its author wants it. A few are what the run is about.
-void keepFewBlockades(Steps& steps) {
-    constexpr std::ptrdiff_t kMostKept = 4;
-    const auto isBlockade = [](const StoryStep& each) { return isAboutBlockade(each.text); };
-    if (std::count_if(steps.begin(), steps.end(), isBlockade) > kMostKept)
-        return;
-    for (StoryStep& step : steps)
-        step.isMinor = step.isMinor && !isBlockade(step);
-}
-
-/// A server that has handed over its leadership, and is stopped by the next action, has not had an accident.
-void nameShutdowns(Steps& steps) {
-    ServerId leaving = 0;
-    bool hasLeft = false;
-    for (StoryStep& step : steps) {
-        if (step.text.source == kCrashes && hasLeft && step.servers.front() == leaving)
-            step.text.source = kIsShutDown;
-        if (step.kind == Kind::action)
-            leaving = step.text.source == kTransfers ? step.servers.front() : 0;
-        hasLeft = leaving != 0 &&
-                  (step.kind == Kind::stepsDown || step.kind == Kind::leader || (hasLeft && step.kind != Kind::action));
-    }
-}
-
 } // namespace
 
 std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, const IsPinned& isPinned) {
@@ -560,21 +375,15 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
         std::erase_if(steps, isMinor);
     takeBackFalseDefeats(steps);
     steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
-    markRoutineEndsOfJoint(steps);
+    foldRoutineEndsOfJoint(steps, isPinned);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);
     steps = withLaterLeadersAsOne(steps);
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutShortWaits(steps, isPinned), end)));
-    steps = withLossesAsOne(withCrashesAsOne(withRepairsAsOne(steps, end), end), end);
-    steps = withCutsAsOne(withMovedPartitions(steps, isPinned), end, isPinned);
-    steps = withOneStepPerEvent(withActionsAsOne(withLossesOfCrash(steps)));
+    steps = withOneStepPerEvent(withActionsMerged(withRepairsAsOne(steps, end), end, isPinned));
     nameShutdowns(steps);
-    for (StoryStep& step : steps) {
-        // Under a working leader, a plain timeout would have no reason.
-        if (step.text.source == kTimerRunsOut && says(step.text, kHearsOfTermFrom) &&
-            end.timing().electionTimers == TimerMode::automatic)
-            step.text.source = kTimerRunsOutEarly;
-    }
+    if (end.timing().electionTimers == TimerMode::automatic)
+        nameEarlyTimeouts(steps);
     return withTimeoutsAsOne(withArrivalsInCommits(steps, isPinned), end);
 }
 
@@ -587,14 +396,17 @@ static bool isConclusion(const StoryStep& step) {
 
 Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     const auto isOf = [](Kind kind) { return [kind](const StoryStep& each) { return each.kind == kind; }; };
-    // After a step with news of its own, it would only distract.
-    if (steps.empty() || steps.back().kind != Kind::standing || knownLeader(end) == 0 || !isPredictable(end))
+    // After a step with other news, it would only distract.
+    if (steps.empty() || (steps.back().kind != Kind::standing && steps.back().kind != Kind::caughtUp) ||
+        knownLeader(end) == 0 || !isPredictable(end))
         return {};
     const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
     if (std::any_of(commit, steps.end(), isOf(Kind::leader)))
         return QT_TRANSLATE_NOOP("text", "Nothing that was committed is lost.");
     const auto fault =
         std::find_if(steps.begin(), steps.end(), [](const StoryStep& each) { return says(each.text, kKeepsMajority); });
+    if (std::count_if(steps.begin(), steps.end(), isOf(Kind::leader)) > 1)
+        return {};
     // A leader that cannot commit would need a successor, or soon gets one.
     const auto endsRule = [](const StoryStep& each) {
         return each.kind == Kind::leader || says(each.text, kCannotCommit) || says(each.text, kNoLongerHears);

@@ -64,10 +64,13 @@ void Followers::compareWith(const Cluster& cluster, ServerId leader, bool onlyUn
 }
 
 /// A message that was under way when its sender crashed can still bring a follower what it has missed.
-static void tellLastMessage(const Telling& telling) {
+void Followers::tellLastMessage(const Telling& telling) {
     const Host* sender = telling.cluster.findHost(telling.sender());
+    const bool hasRestarted = pasts_[telling.sender()].returnedIn == telling.event.message->message->term;
     std::vector<IndexedEntry> commands = commandsIn(*telling.event.message->message);
-    if (!sender || !sender->stopped || commands.empty() || !telling.reason(Reason::entriesAppended))
+    // Within its term, a leader that has restarted is a follower.
+    const bool hasCrashed = sender && (sender->stopped || (hasRestarted && !leads(*sender)));
+    if (!hasCrashed || commands.empty() || !telling.reason(Reason::entriesAppended))
         return;
     Text text(kLastMessage, {telling.name(), telling.cluster.nameOf(sender->id()), commandNames(commands)});
     telling.tell(StoryKind::detail, std::move(text), {telling.host->id()}, std::move(commands));
@@ -100,16 +103,16 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
     if (firstDeleted > 0 || telling.reason(Reason::appendRefusedTerm))
         markBehind(*telling.host);
     Repair& repair = repairOf(telling.host->id());
+    if (telling.sender() != 0 && (repair.isBehind || pasts_[telling.host->id()].returnedIn != 0))
+        tellLastMessage(telling);
     if (!repair.isBehind)
         return;
     repair.from = firstDeleted > 0 ? std::min(repair.from, firstDeleted) : repair.from;
     repair.gaveUp.insert(repair.gaveUp.end(), deleted.begin(), deleted.end());
     const Because* installed = telling.reason(Reason::snapshotInstalled);
     const bool isSecond = installed && std::exchange(repair.hasSnapshot, true);
-    if (telling.sender() != 0) {
-        tellLastMessage(telling);
+    if (telling.sender() != 0)
         checkCaughtUp(telling);
-    }
     // Under a load, a slow follower can need one snapshot after the other.
     if (constexpr std::size_t kMostTold = 2; installed && repair.isBehind && ++repair.installed <= kMostTold)
         telling.tellOfHost(
@@ -197,7 +200,7 @@ static Text searchText(const Because& stepBack, const std::vector<std::string>& 
                         "text", "%1 looks for the last entry that it shares with %2, and goes back entry by entry."),
               names);
     addSentences(text,
-                 {QT_TRANSLATE_NOOP("text", "After this refusal, it tries from index %1 instead of %2."),
+                 {QT_TRANSLATE_NOOP("text", "After a refusal, it tries from index %1 instead of %2."),
                   {number(stepBack.values[of::PeerIndex::after]), number(stepBack.values[of::PeerIndex::before])}});
     return text;
 }

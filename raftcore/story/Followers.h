@@ -40,6 +40,7 @@ private:
     void followReturn(const Telling& telling);
     void followRead(const Telling& telling);
     void observeLeader(const Telling& telling);
+    void tellLastMessage(const Telling& telling);
     void checkCaughtUp(const Telling& telling);
 
     /// By the server's number.

@@ -75,12 +75,11 @@ static void nameDifference(const Telling& telling, const ServerSet& before) {
 }
 
 static void tellFailedTransfer(const Telling& telling, const Because& because) {
-    constexpr std::uint64_t kMillisecond = 1'000;
     StoryStep& step = telling.tellOfHost(StoryKind::detail, kGivesUpTransfer);
     if (const std::uint64_t waited = because.values[1]; waited > 0)
         addSentences(step.text, {QT_TRANSLATE_NOOP("text", "%1 has not taken over within %2 ms."),
                                  {telling.cluster.nameOf(static_cast<ServerId>(because.values[0])),
-                                  number(waited / kMillisecond)}});
+                                  asFigure(milliseconds(static_cast<Time>(waited)))}});
 }
 
 void Members::observe(const Telling& telling) {
@@ -119,13 +118,14 @@ void Members::tellAppended(const Telling& telling, const Configuration& next) {
     const std::string voters = serverNames(next.voters, cluster);
     const ServerSet learners = next.learners.without(committed_.learners);
     const bool isInForce = telling.state().configuration == next;
+    const bool isStuck = isInForce && isPredictable(cluster) && !mayCommitNewEntries(cluster, telling.host->id());
+    const auto* add = telling.event.action ? telling.event.action->as<action::AddServer>() : nullptr;
     isRollbackTold_ = false;
     Text text;
     if (!next.outgoing.empty()) {
         text = {kBeginsJoint, {telling.name(), serverNames(next.outgoing, cluster), voters}};
-        if (isInForce && isPredictable(cluster))
-            addSentences(
-                text, QT_TRANSLATE_NOOP("text", "That needs a majority of the old voters and a majority of the new."));
+        if (isInForce && isPredictable(cluster) && !isStuck)
+            addSentences(text, kNeedsBothMajorities);
     } else if (!committed_.outgoing.empty()) {
         text = {kEndsJoint, {telling.name()}};
         if (isInForce && !next.isVoter(telling.host->id()))
@@ -134,6 +134,9 @@ void Members::tellAppended(const Telling& telling, const Configuration& next) {
             addSentences(text, QT_TRANSLATE_NOOP("text", "From now on, only the new voters count."));
     } else if (next.voters != committed_.voters) {
         text = {QT_TRANSLATE_NOOP("text", "%1 begins to change the voters to %2."), {telling.name(), voters}};
+    } else if (!learners.empty() && add && add->voting) {
+        text = {kIsToJoin, {cluster.nameOf(add->server)}};
+        addSentences(text, {kFirstLearner, text.arguments});
     } else if (!learners.empty() && learners.without(wantedVoters(telling)).empty()) {
         text = counted(learners.size(), kFirstLearner, kFirstLearners, {serverNames(learners, cluster)});
     } else if (!learners.empty()) {
@@ -143,12 +146,14 @@ void Members::tellAppended(const Telling& telling, const Configuration& next) {
     }
     if (!isInForce)
         addSentences(text, QT_TRANSLATE_NOOP("text", "The change takes effect only when it is applied."));
-    else if (isPredictable(cluster) && !mayCommitNewEntries(cluster, telling.host->id()))
+    if (isStuck) {
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 cannot commit the change."), {telling.name()}});
         addSentences(text, shortfallOf(cluster, telling.host->id(), MessageKind::appendEntries));
+    }
     // An action that adds a learner, or names the same voters again, needs no sentence of its own.
-    if (StoryStep* action = telling.actionStep();
-        action && !learners.empty() && next.voters == committed_.voters && next.outgoing.empty() &&
-        (wantedVoters(telling) == committed_.voters || telling.event.action->is<action::AddServer>()))
+    if (StoryStep* action = telling.actionStep(); action && !learners.empty() && next.voters == committed_.voters &&
+                                                  next.outgoing.empty() &&
+                                                  (wantedVoters(telling) == committed_.voters || add))
         action->text = std::move(text);
     else
         telling.tell(StoryKind::configuration, std::move(text), serversWith(telling.host->id(), next.members()));

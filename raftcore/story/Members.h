@@ -10,6 +10,8 @@ namespace raft::story {
 /// The two phases that a short story can do without.
 inline constexpr const char* kBeginsJoint =
     QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration, with the old voters %2 and the new voters %3.");
+inline constexpr const char* kNeedsBothMajorities =
+    QT_TRANSLATE_NOOP("text", "That needs a majority of the old voters and a majority of the new.");
 inline constexpr const char* kFirstLearner =
     QT_TRANSLATE_NOOP("text", "%1 first gets the log as a learner, without a vote.");
 inline constexpr const char* kFirstLearners =

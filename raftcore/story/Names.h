@@ -37,6 +37,7 @@ inline constexpr const char* kLearnerDoesNotCount = QT_TRANSLATE_NOOP("text", "T
 inline constexpr const char* kLearnersDoNotCount = QT_TRANSLATE_NOOP("text", "The learners %1 do not count.");
 inline constexpr const char* kLinkIsCut = QT_TRANSLATE_NOOP("text", "The link between %1 and %2 is cut.");
 inline constexpr const char* kIsCutOneWay = QT_TRANSLATE_NOOP("text", "Messages from %1 no longer get to %2.");
+inline constexpr const char* kIsToJoin = QT_TRANSLATE_NOOP("text", "%1 is to join the cluster.");
 inline constexpr const char* kNewVoters = QT_TRANSLATE_NOOP("text", "The voters are to be %1.");
 inline constexpr const char* kReplacesVoter = QT_TRANSLATE_NOOP("text", "%1 is to replace %2 as a voter.");
 inline constexpr const char* kLosesDisk = QT_TRANSLATE_NOOP("text", "%1 loses all that was on its disk.");
@@ -97,7 +98,7 @@ inline constexpr const char* kLosesQuorum =
 inline constexpr const char* kStillActsAsLeader =
     QT_TRANSLATE_NOOP("text", "%1 has not heard of term %2, and still acts as leader.");
 inline constexpr const char* kAsksThoughRemoved =
-    QT_TRANSLATE_NOOP("text", "%1 does not know that it was removed, and keeps asking for votes.");
+    QT_TRANSLATE_NOOP("text", "%1 does not know that it was removed, and asks for votes.");
 inline constexpr const char* kHasVoted =
     QT_TRANSLATE_NOOP("text", "%1 gives %2 no vote, because it has voted for %3 in this term.");
 inline constexpr const char* kRemembersVote =
@@ -120,7 +121,7 @@ inline constexpr const char* kCannotCommit =
 inline constexpr const char* kOfEarlierTerm =
     QT_TRANSLATE_NOOP("text", "%1 of %2 servers hold %3, but it is from an earlier term.");
 inline constexpr const char* kHasNoAnswer = QT_TRANSLATE_NOOP("text", "The client gets no answer.");
-inline constexpr const char* kAppendsTwin =
+inline constexpr const char* kAppendsDuplicate =
     QT_TRANSLATE_NOOP("text", "%1 has the same command as entry %2, and still appends it as entry %3.");
 inline constexpr const char* kExecutedAgain =
     QT_TRANSLATE_NOOP("text", "So the command of entry %1 is executed a second time.");
@@ -136,6 +137,8 @@ inline constexpr const char* kWinsAfterFailure = QT_TRANSLATE_NOOP("text", "Afte
 //: The last number is 2 or more
 inline constexpr const char* kWinsAfterFailures =
     QT_TRANSLATE_NOOP("text", "After %3 failed elections, %1 wins term %2.");
+inline constexpr const char* kWinsAfterMoreFailures =
+    QT_TRANSLATE_NOOP("text", "After more failed elections, %1 wins term %2.");
 inline constexpr const char* kTimesOutWithVote =
     QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the vote of %3.");
 inline constexpr const char* kTimesOutWithVotes =

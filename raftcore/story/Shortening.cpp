@@ -83,7 +83,15 @@ static int importanceOf(const StoryStep& step) {
     return importanceOf(beginsJoint ? Kind::action : step.kind);
 }
 
-/// The same for steps in their places: the first election only sets the scene, and the last step ends it.
+/// Whether a server catches up just before the commit that has waited for it.
+static bool leadsToCommit(const Steps& steps, std::size_t position) {
+    if (steps[position].kind != Kind::caughtUp || position + 1 == steps.size())
+        return false;
+    const StoryStep& next = steps[position + 1];
+    return next.kind == Kind::committed && next.text.source != kSent && !tellsSendingAndCommit(next);
+}
+
+/// The importance of steps in their places: the first election only sets the scene, and the last step ends it.
 static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIndex>& kept) {
     constexpr int kBeginsScene = 0;
     constexpr int kSetsScene = 1;
@@ -101,11 +109,8 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
                   : step.kind == Kind::leader   ? kSetsScene
                                                 : importanceOf(step);
         // Even a routine step is what the action before it was meant to show.
-        const bool leadsToCommit =
-            step.kind == Kind::caughtUp && &step != &steps.back() && steps[all.size() + 1].kind == Kind::committed &&
-            steps[all.size() + 1].text.source != kSent && !tellsSendingAndCommit(steps[all.size() + 1]);
         if (awaitsOutcome && (lastOutcome || step.kind != Kind::leader) && step.isOutcome() &&
-            step.kind != Kind::configuration && !leadsToCommit && step.text.source != kEndsJoint)
+            step.kind != Kind::configuration && !leadsToCommit(steps, all.size()) && step.text.source != kEndsJoint)
             own = std::max(own, kAnswersAction);
         // What becomes of a command that was stuck matters as much as its loss would.
         if (step.kind == Kind::stuck)

@@ -27,6 +27,18 @@ bool leavesNoTrace(const StoryStep& step) {
            step.text.source != kLastMessage;
 }
 
+Keeping keepingOf(const StoryStep& step) {
+    if (step.isAction() || step.text.source == kSent || tellsSendingAndCommit(step))
+        return Keeping::longest;
+    // A leader's stepping down is the cause of the next election.
+    const bool isOnWay =
+        (isRefusedForItsLog(step) || step.kind == Kind::caughtUp) && stepDownOf(forVideo(step)).empty();
+    return isOnWay || step.kind == Kind::stepsDown || step.text.source == kOfEarlierTerm ||
+                   step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort
+               ? Keeping::briefly
+               : Keeping::usually;
+}
+
 /// Leaves out the names of the voters, which the picture shows.
 static void shortenVictory(Text& text) {
     if (isVictory(text))
@@ -129,10 +141,10 @@ static Text shortRefusalOf(const StoryStep& step) {
 Text shortestTextOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
     // A leader that has removed itself steps down with the commit.
-    if (step.kind == Kind::lost || says(step.text, kAppendsTwin) || says(step.text, kExecutedAgain) ||
-        text.source == kAsksThroughLog || text.source == kLosesQuorum || text.source == kChangeCommitted ||
-        text.source == kGoesOn || text.source == kGoesOnLong ||
-        std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
+    if (step.kind == Kind::lost || says(step.text, kAppendsDuplicate) || says(step.text, kExecutedAgain) ||
+        text.source == kAsksThroughLog || text.source == kLosesQuorum ||
+        (text.source == kChangeCommitted && says(step.text, kIsNoVoter)) || text.source == kGoesOn ||
+        text.source == kGoesOnLong || std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
         return commitOf(step);
@@ -156,13 +168,14 @@ Text shortestTextOf(const StoryStep& step) {
         const std::vector<Text> later = briefTextOf(step).next;
         const auto victory = std::find_if(later.begin(), later.end(), [](const Text& each) {
             return each.source == kWins || each.source == kWinsAfterSplit || each.source == kWinsAfterFailure ||
-                   each.source == kWinsAfterFailures;
+                   each.source == kWinsAfterFailures || each.source == kWinsAfterMoreFailures;
         });
         return victory == later.end() ? text : *victory;
     }
     // A crown must not vanish without a word or without its cause, and a log must not grow without one.
     if (step.kind == Kind::stepsDown || step.kind == Kind::caughtUp || step.kind == Kind::snapshot ||
-        text.source == kLastMessage || text.source == kAsksThoughRemoved || !stepDownOf(step).empty())
+        text.source == kLastMessage || text.source == kAsksThoughRemoved || text.source == kChangeCommitted ||
+        !stepDownOf(step).empty())
         return text;
     const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
     if (step.kind != Kind::action && !isSending)
@@ -180,7 +193,7 @@ Text shortestTextOf(const StoryStep& step) {
 Text afterOtherSentences(Text text) {
     std::erase_if(text.next, [](const Text& each) { return each.source == kKeptOnDisk; });
     // After "S4 restarts", it would seem to have come back with them.
-    if (text.source == kHasCaughtUp && text.next.empty())
+    if (text.source == kHasCaughtUp && !says(text, kGaveUp))
         text.source = kCatchesUp;
     return text;
 }
@@ -189,10 +202,21 @@ static bool bringsMajorityBack(const Text& text) {
     return text.source == kReachesAgain || text.source == kReachesAgainInShort || text.source == kCanElectAgain;
 }
 
+/// Whether the last sentence of a step says why the next step is possible, or why it fails.
+static bool explainsNext(const StoryStep& step, const StoryStep& next, bool isAlone) {
+    if (!next.isOutcome() || step.text.next.empty())
+        return false;
+    const Text& last = step.text.next.back();
+    const bool takesMajority =
+        step.kind == Kind::action && next.kind == Kind::noMajority && last.source != kKeepsMajority;
+    return last.source == kNoLongerHears || (isAlone && (bringsMajorityBack(last) || takesMajority));
+}
+
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     const bool isRefusal = step.kind == Kind::command && !step.commands.empty() && step.commands.front().index == 0;
     const bool isUndone = std::any_of(next.text.next.begin(), next.text.next.end(), bringsMajorityBack);
-    if (isRefusal || (isAlone && (step.text.source == kSeveralCrash || isUndone)))
+    if (isRefusal || step.text.source == kChangeCommitted ||
+        (isAlone && (step.text.source == kSeveralCrash || isUndone)))
         return briefTextOf(step);
     Text text = shortestTextOf(step);
     if (text.empty())
@@ -204,12 +228,7 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         if (each.source == kStillActsAsLeader && hasTwoLeaders && stepDownOf(next).empty())
             addSentences(text, each);
     }
-    // That is why the next step is possible, or why it fails.
-    if (next.isOutcome() && !step.text.next.empty() &&
-        ((isAlone &&
-          (bringsMajorityBack(step.text.next.back()) || (next.kind == Kind::noMajority && step.kind == Kind::action &&
-                                                         step.text.next.back().source != kKeepsMajority))) ||
-         step.text.next.back().source == kNoLongerHears))
+    if (explainsNext(step, next, isAlone))
         addSentences(text, step.text.next.back());
     return text;
 }

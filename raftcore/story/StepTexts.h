@@ -16,6 +16,14 @@ bool isVictory(const Text& text);
 /// Whether the later pictures look the same without this step, so that a video can pass over it.
 bool leavesNoTrace(const StoryStep& step);
 
+/// How long a video keeps a step for which even the fewest words are too many.
+enum class Keeping : std::uint8_t {
+    briefly, ///< it is only the way to an outcome
+    usually,
+    longest, ///< the author has done it
+};
+Keeping keepingOf(const StoryStep& step);
+
 Text firstSentenceOf(Text text);
 /// A step's text without the asides that the picture shows anyway.
 Text briefTextOf(const StoryStep& step);

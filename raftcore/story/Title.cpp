@@ -8,6 +8,7 @@
 #include "raftcore/story/StepTexts.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <span>
 
@@ -186,8 +187,8 @@ static Text titleOfFaults(const std::vector<Action>& actions) {
     add(&Action::is<action::Cut>, QT_TRANSLATE_NOOP("text", "a cut link"), QT_TRANSLATE_NOOP("text", " cut links"));
     add(&Action::is<action::Pause>, QT_TRANSLATE_NOOP("text", "a pause"), QT_TRANSLATE_NOOP("text", " pauses"));
     add(&Action::is<action::Stop>, QT_TRANSLATE_NOOP("text", "a crash"), QT_TRANSLATE_NOOP("text", " crashes"));
-    add(&Action::is<action::Timeout>, QT_TRANSLATE_NOOP("text", "an early timeout"),
-        QT_TRANSLATE_NOOP("text", " early timeouts"));
+    add(&Action::is<action::Timeout>, QT_TRANSLATE_NOOP("text", "a forced timeout"),
+        QT_TRANSLATE_NOOP("text", " forced timeouts"));
     //: Before a list such as "a partition and 2 crashes"
     return {QT_TRANSLATE_NOOP("text", "Raft under faults: %1"), {story::enumerated(faults)}};
 }
@@ -212,12 +213,13 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
     if (run.has(StoryKind::violation))
         return {QT_TRANSLATE_NOOP("text", "A run that breaks %1"),
                 {run.first(StoryKind::violation)->text.arguments.front()}};
-    if (run.follows(run.saying(story::kAsksThoughRemoved), StoryKind::stepsDown))
-        return QT_TRANSLATE_NOOP("text", "A removed server disturbs the cluster");
     const auto endsChange = [](const StoryStep& each) { return each.text.source == story::kChangeCommitted; };
-    if (run.says(story::kIsNoVoter) && std::count_if(run.steps.begin(), run.steps.end(), endsChange) == 1)
+    const auto changes = std::count_if(run.steps.begin(), run.steps.end(), endsChange);
+    if (run.follows(run.saying(story::kAsksThoughRemoved), StoryKind::stepsDown) && changes <= 1)
+        return QT_TRANSLATE_NOOP("text", "A removed server disturbs the cluster");
+    if (run.says(story::kIsNoVoter) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A leader removes itself, and then steps down");
-    if (run.has(StoryKind::configuration))
+    if (run.has(StoryKind::configuration) || run.says(story::kIsToJoin))
         return QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster");
     if (run.says(story::kJoinsAsLearner) || run.says(story::kJoinAsLearners))
         return QT_TRANSLATE_NOOP("text", "A learner gets the log, but does not count");
@@ -257,10 +259,11 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
 
 /// With faults of two kinds, any one lesson would be only half of the run.
 static bool hasMixedFaults(const std::vector<Action>& actions) {
-    const auto isOfServer = [](const Action& each) { return each.is<action::Stop, action::Pause>(); };
-    const auto isOfNetwork = [](const Action& each) { return each.is<action::Cut, action::Partition>(); };
-    return std::any_of(actions.begin(), actions.end(), isOfServer) &&
-           std::any_of(actions.begin(), actions.end(), isOfNetwork);
+    const std::array kinds{&Action::is<action::Stop>, &Action::is<action::Pause>,
+                           &Action::is<action::Cut, action::Partition>};
+    return std::count_if(kinds.begin(), kinds.end(), [&actions](auto isOfKind) {
+               return std::any_of(actions.begin(), actions.end(), std::mem_fn(isOfKind));
+           }) > 1;
 }
 
 /// Whether a leader crashes with commands that it has not committed.
@@ -308,7 +311,10 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
     // A single timeout at the start only chooses the first leader.
     const bool isAboutVotes = fault == steps.end() || std::any_of(leading, steps.end(), isByHand) ||
                               std::count_if(steps.begin(), leading, isByHand) > 1;
-    if ((isAboutVotes || run.says(story::kRestarts)) && std::any_of(steps.begin(), steps.end(), isRefusedForItsLog))
+    // It takes two faults to make a server with an old log ask. With more, that is only one of the things that happen.
+    const bool hasFewFaults = std::count_if(actions.begin(), actions.end(), disturbs) <= 2;
+    if ((isAboutVotes || (run.says(story::kRestarts) && hasFewFaults)) &&
+        std::any_of(steps.begin(), steps.end(), isRefusedForItsLog))
         return QT_TRANSLATE_NOOP("text", "A server with an old log is refused a vote");
     if (isAboutVotes && run.says(story::kVotesSplit))
         return QT_TRANSLATE_NOOP("text", "A split vote");
@@ -341,8 +347,6 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
         return QT_TRANSLATE_NOOP("text", "A higher term makes the leader step down");
     if (waitsForMajority)
         return QT_TRANSLATE_NOOP("text", "No election without a majority");
-    if (run.follows(run.next(nextLeader, StoryKind::repair), StoryKind::caughtUp))
-        return QT_TRANSLATE_NOOP("text", "A new leader searches back to where the logs match");
     if (nextLeader != steps.end() && std::any_of(fault, nextLeader, [](const StoryStep& each) {
             return story::says(each.text, story::kBackInTime);
         }))

@@ -141,9 +141,10 @@ std::vector<raft::ServerId> ExportSource::sidesTogether() const {
         return best;
     std::vector<raft::ServerId> order = best;
     std::ranges::sort(order);
+    std::size_t fewest = breaksIn(best, partitions);
     for (bool hasNext = true; hasNext; hasNext = std::ranges::next_permutation(order).found) {
-        if (breaksIn(order, partitions) < breaksIn(best, partitions))
-            best = order;
+        if (const std::size_t breaks = breaksIn(order, partitions); breaks < fewest)
+            std::tie(best, fewest) = std::pair(order, breaks);
     }
     return best;
 }
@@ -179,9 +180,11 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
         exact_[end.events] = end.time;
     branch_ = *branch;
     timeline_.go({branch_, 0, 0});
+    // Which captions are in the exported span is not known yet.
+    const bool isToldByStory = mixesStory() || timeline_.tree().captions().empty();
     const auto saved = scene::readMoment(scenario_.view, timeline_);
     if (settings_.reachesSavedMoment && !settings_.to && saved && saved->branch == branch_ &&
-        saved->events > timeline_.history().known() && (mixesStory() || timeline_.tree().captions().empty())) {
+        saved->events > timeline_.history().known() && isToldByStory) {
         // A moment that the run does not reach is no error: the view is only a hint.
         if (!find("--to", ExportPlace{saved->events, saved->time}, 0, progress) && !progress(0))
             return cancelled();
@@ -196,8 +199,7 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
                              QT_TRANSLATE_NOOP("text", "allowed: a later moment"));
     from_ = *from;
     to_ = *to;
-    if (settings_.endsOnOutcome && settings_.followsTicks && !settings_.to &&
-        (mixesStory() || timeline_.tree().captions().empty()))
+    if (settings_.endsOnOutcome && settings_.followsTicks && !settings_.to && isToldByStory)
         goOnToOutcome();
     removeUntickedCaptions();
     proposedTitle_ = scene::proposedTitle(settings_.title, timeline_, to_, pictureWords());

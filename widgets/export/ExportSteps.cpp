@@ -125,10 +125,8 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
                            .sending = words.say(raft::sendingOf(step)),
                            .stepDown = words.say(raft::stepDownOf(told)),
                            .brief = words.say(raft::briefTextOf(told)),
-                           .shortest = words.say(raft::shortestTextOf(step))};
-    parts.givesWay =
-        ((raft::isRefusedForItsLog(step) || step.kind == raft::StoryKind::caughtUp) && parts.stepDown.empty()) ||
-        step.kind == raft::StoryKind::stepsDown || step.text.source == raft::story::kOfEarlierTerm;
+                           .shortest = words.say(raft::shortestTextOf(step)),
+                           .keeping = raft::keepingOf(step)};
     if (raft::leavesNoTrace(step))
         parts.shortest.clear();
     // That a command is sent is not the news then.
@@ -218,9 +216,10 @@ double sizeOfScene(ExportSource& source, raft::BranchId branch) {
     const raft::BranchHistory& history = source.timeline().history(branch);
     double actions = 0;
     for (const raft::PlacedAction& placed : history.actions()) {
-        // The window turns this on by itself, together with the first change of members.
+        // The window turns these on by itself, together with the first action that needs them.
         const auto* options = placed.action.as<raft::action::SetOptions>();
-        const bool isByHand = !options || !options->jointConsensus;
+        const bool isByHand =
+            !options || !(options->jointConsensus || options->leadershipTransfer || options->snapshots);
         actions += isByHand && placed.event >= from && placed.event < to ? 1 : 0;
     }
     // Each further action gets a step, and one for what it leads to.

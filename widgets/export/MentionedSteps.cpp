@@ -37,6 +37,10 @@ Missing worthNaming(Missing missing, const raft::StoryStep& next) {
             return each != leader && (isLeader(each) || each->kind == Kind::caughtUp);
         });
     if (missing.size() > kMostMissing)
+        std::erase_if(missing, [&](const auto* each) {
+            return each != leader && !each->isAction() && raft::sendingOf(*each).empty();
+        });
+    if (missing.size() > kMostMissing + 1)
         std::erase_if(missing, [&](const auto* each) { return each != leader && each->kind != Kind::action; });
     if (missing.size() > kMostMissing + 1)
         std::erase_if(missing, [&](const auto* each) { return each != leader; });
@@ -157,7 +161,7 @@ private:
             listed.parts = {.rank = 1,
                             .isRoutine = true,
                             .shortest = raft::leavesNoTrace(*each) ? "" : listed.text,
-                            .givesWay = listed.parts.givesWay};
+                            .keeping = listed.parts.keeping};
             listed.isProposed = true;
         }
     }

@@ -445,6 +445,9 @@ TEST_F(StepsOfExports, AnUntickedActionIsNotSeenUnderTheTextBeforeIt) {
 }
 
 TEST_F(StepsOfExports, ARefusedAppendIsNotSeenUnderTheTextOfAnElection) {
+    // In less time, the video passes over the refusal.
+    settings_.videoContent = VideoContent::story;
+    settings_.length = 50;
     open(raft::readScenario(
              R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "actions": [
         {"at": 427, "do": "stop", "server": 1}, {"at": 427, "do": "submit", "server": "leader", "command": "set x 1"},
@@ -584,7 +587,7 @@ TEST_F(StepsOfExports, ALeaderIsDeposedUnderATextThatNamesTheCandidate) {
                then.server(2).votesDenied.empty();
     };
     EXPECT_EQ(textsWhile(isJustDeposed), std::set<std::string>{"S3 hears of term 4 from S2, and steps down."});
-    EXPECT_TRUE(has(texts(), "After 2 failed elections, S1 wins term 6."));
+    EXPECT_TRUE(has(texts(), "After more failed elections, S1 wins term 6."));
 }
 
 TEST_F(StepsOfExports, AnElectionThatIsUnderWayAtACommandIsToldFirst) {

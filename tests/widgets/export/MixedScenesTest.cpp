@@ -88,7 +88,7 @@ TEST_F(MixedScenes, AFigureNamesAllThreeSidesOfAPartition) {
     EXPECT_TRUE(has(wordsOfFigure(), "No side has a majority"));
 }
 
-TEST_F(MixedScenes, ACommandThatIsSentTwiceIsToldApartFromItsTwin) {
+TEST_F(MixedScenes, ACommandThatIsSentTwiceIsToldApartFromTheFirst) {
     act(write(346, "likes=41") + ", " + write(451, "cas likes 41 42") +
             R"(, {"at": 460, "do": "stop", "server": 3}, )" + write(643, "cas likes 41 42"),
         80);

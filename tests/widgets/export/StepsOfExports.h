@@ -51,7 +51,7 @@ protected:
         std::set<std::string> all;
         for (const scene::VideoFrame& frame : video.frames) {
             if (holds(source_->timeline().history().stateAfter(frame.events)))
-                all.insert(video.texts[frame.text - 1].main);
+                all.insert(video.texts.at(frame.text - 1).main);
         }
         return all;
     }

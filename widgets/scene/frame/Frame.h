@@ -228,6 +228,8 @@ struct Frame {
         raft::ServerSet granted{};
         raft::ServerSet denied{};
     } victory{};
+    /// In a recording, the server whose commitIndex the last event has raised; otherwise 0.
+    raft::ServerId committer = 0;
     /// A figure has these instead of the messages in flight.
     std::optional<std::vector<FigureArrow>> arrows{};
 

@@ -368,7 +368,8 @@ void readJoint(const Frame& frame, StageFacts& facts) {
     joint.server = state.id;
     if (state.role == raft::Role::leader) {
         joint.counted = Counted::entry;
-        joint.index = entryInProgress(state);
+        // Beside the news of a commit, the count of the next entry would be taken for the one that was enough.
+        joint.index = frame.committer == state.id ? state.commitIndex : entryInProgress(state);
     } else if (state.role != raft::Role::follower) {
         joint.counted = Counted::votes;
     }

@@ -168,7 +168,7 @@ void SheetMaker::scrollRows(Size size) {
     state_.logsMoved = {-kSmallestHit * std::min(back, static_cast<double>(layout(size).rows->logs.beyond) + 1), 0};
 }
 
-/// Removes what this sheet does not show.
+/// Removes what this sheet does not show, or what would seem to contradict its text.
 void SheetMaker::leaveOut(Frame& frame) const {
     const raft::EventIndex events = timeline_.moment().events;
     // An old value is read once. Beside the answer to a later read, the mark would call that one wrong.
@@ -177,6 +177,9 @@ void SheetMaker::leaveOut(Frame& frame) const {
         timeline_.history().previous(events, {raft::mark::kAction}) > last.event &&
         (timeline_.history().record(last.event).marks & raft::mark::kAnswer) != 0)
         frame.witnesses.clear();
+    if (frame.options.isRecording && events > 0 &&
+        (timeline_.history().record(events - 1).marks & raft::mark::kCommit) != 0)
+        frame.committer = timeline_.history().record(events - 1).server;
     if (state_.isSettled)
         frame.losses.clear();
     if (state_.isStill || state_.isSettled)

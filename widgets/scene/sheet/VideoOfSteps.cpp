@@ -31,7 +31,8 @@ constexpr double kUsualOverlap = 0.5;
 /// With more elections than this, there is no time to watch each.
 constexpr std::ptrdiff_t kMostElections = 8;
 
-/// Crashes, restarts or cuts in quick succession are one step. This is the first of those that end with `last`.
+/// The first of the crashes, restarts or cuts that follow each other quickly, and end with `last`. A step can be about
+/// all of them.
 raft::EventIndex firstAlike(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex last) {
     const std::uint16_t kind = history.record(last).marks & (raft::mark::kStop | raft::mark::kStart | raft::mark::kCut);
     const auto before = kind == 0 ? std::nullopt : history.previous(last, {raft::mark::kAction});
@@ -64,7 +65,7 @@ int roundOf(Cut cut, const ScriptStep& step) {
     }
     if (parts.shortest.empty())
         return parts.isRoutine ? 1 : 5;
-    return parts.givesWay ? 7 : 8;
+    return 7 + static_cast<int>(parts.keeping);
 }
 
 class StepsScript {

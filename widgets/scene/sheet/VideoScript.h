@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/story/StepTexts.h"
 #include "widgets/scene/frame/EventBook.h"
 #include "widgets/scene/frame/Pace.h"
 #include "widgets/scene/sheet/SheetMaker.h"
@@ -30,8 +31,7 @@ struct StepParts {
     std::string brief{};
     /// The fewest words for a step that must not vanish soon; empty for others.
     std::string shortest{};
-    /// Whether it goes before any action, commit or new leader does.
-    bool givesWay = false;
+    raft::Keeping keeping = raft::Keeping::usually;
     /// The program's own text, if the author has reworded the step.
     std::string original{};
 };

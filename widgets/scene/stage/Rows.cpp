@@ -570,10 +570,12 @@ private:
             const auto [name, numbers] = sideWords(facts_, side, words);
             const std::string who = elided(canvas_.measure, namesOn(facts_.sides[side].servers, facts_), plain_,
                                            std::max(rows_.foot.width / 4, 7 * plain_.size));
+            // Beside the names of a majority of the servers, "no majority" alone would look false.
+            const std::string& brief = !facts_.sides[side].decides && facts_.sides[side].couldDecide ? numbers : name;
             texts.push_back(
                 isCrowded && !facts_.sides[side].decides
                     ? std::string()
-                    : labelled(who, roomOfSide > 18 * plain_.size ? clauses({name, numbers}, words) : name, words));
+                    : labelled(who, roomOfSide > 18 * plain_.size ? clauses({name, numbers}, words) : brief, words));
         }
         return texts;
     }

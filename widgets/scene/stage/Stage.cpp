@@ -373,17 +373,20 @@ private:
         for (const DrawnMessage& drawn : drawn_) {
             sketch.show(messageId(drawn.fact->id));
             MessagePose pose = drawn.pose;
-            if (frame_.options.isRecording && !facts_.hasArrows && layout_.rows && !drawn.fact->isClients &&
-                drawn.fact->queued == 0 && drawn.count == 1 && (drawn.fact->isLost || isWayBroken(*drawn.fact, facts_)))
+            // In a video, nobody can ask why a message vanishes or stands still.
+            const bool isInVideo = frame_.options.isRecording && !facts_.hasArrows && !drawn.fact->isClients;
+            const bool travels = isInVideo && drawn.fact->queued == 0;
+            if (travels && layout_.rows && drawn.count == 1 && (drawn.fact->isLost || isWayBroken(*drawn.fact, facts_)))
                 pose.center = placeBeforeLoss(drawn, facts_, layout_);
             drawMessage(sketch, *drawn.fact, pose);
-            // In a recording, nobody can ask why it vanishes.
-            if (frame_.options.isRecording && !facts_.hasArrows && !layout_.rows && !drawn.fact->isClients &&
-                drawn.fact->queued == 0 &&
+            if (travels && !layout_.rows &&
                 (drawn.fact->isLost || frame_.cluster.network().isCut(drawn.fact->from, drawn.fact->to)))
                 drawCross(sketch, placeOfLoss(*drawn.fact, facts_, layout_));
             if (drawn.count > 1)
-                drawCount(sketch, drawn);
+                drawBeside(sketch, drawn, "×" + std::to_string(drawn.count));
+            else if (isInVideo && !travels)
+                //: Beside a message for a server that is paused
+                drawBeside(sketch, drawn, canvas_.words.say(QT_TRANSLATE_NOOP("text", "waits")));
         }
         for (const DrawnMessage& drawn : drawn_) {
             const Id id = messageId(drawn.fact->id);
@@ -397,10 +400,9 @@ private:
         return std::move(sketch).layer(LayerKind::messages, false);
     }
 
-    /// Writes "×6" at a corner of a message where it covers no server.
-    void drawCount(Sketch& sketch, const DrawnMessage& drawn) const {
+    /// Writes at a corner of a message where it covers no server.
+    void drawBeside(Sketch& sketch, const DrawnMessage& drawn, const std::string& text) const {
         const Font font{std::max(layout_.sizes.texts.least, layout_.sizes.glyph * 0.42), Weight::bold};
-        const std::string text = "×" + std::to_string(drawn.count);
         const Size size{sketch.measure().width(text, font), font.size};
         for (const Point corner : {Point{1, -1}, Point{-1, -1}, Point{1, 1}, Point{-1, 1}}) {
             const Point center = drawn.pose.center + Point{corner.x * (layout_.sizes.glyph * 0.5 + size.width / 2 + 1),

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/FoldedActions.h"
+
+#include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/Names.h"
+#include "raftcore/story/Standing.h"
+
+#include <algorithm>
+
+namespace raft::story {
+namespace {
+
+using Kind = StoryKind;
+
+constexpr const char* kAreDropped = QT_TRANSLATE_NOOP("text", "The messages from %1 to %2 are dropped.");
+
+/// That a majority is back, if one of these restarts has said so and the last one has not.
+Text majorityBackBefore(StepRun run) {
+    Text text;
+    for (const StoryStep& step : run) {
+        for (const Text& aside : step.text.next) {
+            if (aside.source == kReachesAgain || aside.source == kCanElectAgain)
+                text = &step == &run.back() ? Text() : aside;
+        }
+    }
+    // Its count is that of an earlier moment.
+    if (text.source == kReachesAgain)
+        text.source = kReachesAgainInShort;
+    return text;
+}
+
+/// "S1, S2 and S3 crash.", and what the last of these steps says about the cluster.
+Steps withCrashesAsOne(const Steps& steps, const Cluster& names) {
+    const auto continues = [](StepRun run, const StoryStep& next) {
+        return (next.text.source == kCrashes || next.text.source == kRestarts) &&
+               next.text.source == run.back().text.source && next.time - run.back().time < kQuickSuccession &&
+               next.commands == run.back().commands;
+    };
+    const auto firstCommit =
+        std::find_if(steps.begin(), steps.end(), [](const StoryStep& each) { return each.kind == Kind::committed; });
+    return mergedRuns(steps, continues, [&](StepRun run) {
+        StoryStep all = unionOf(run, Kind::action);
+        ServerSet servers;
+        for (const ServerId id : all.servers)
+            servers.insert(id);
+        const std::string subject = serverNames(servers, names);
+        const bool isCrash = run.back().text.source == kCrashes;
+        all.text = {isCrash ? kSeveralCrash : QT_TRANSLATE_NOOP("text", "%1 restart."), {subject}};
+        if (!all.commands.empty())
+            addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They lack %1."), {commandNames(all.commands)}});
+        else if (!isCrash && firstCommit != steps.end() && firstCommit->event < all.event)
+            addSentences(
+                all.text,
+                QT_TRANSLATE_NOOP(
+                    "text",
+                    "Their disks have kept term, vote and log. They must learn again how much of it is committed."));
+        // The first aside of a restart is about that one server.
+        const std::vector<Text>& asides = run.back().text.next;
+        for (std::size_t i = 0; i < asides.size(); ++i) {
+            if (asides[i].source != kKeptOnDisk && asides[i].source != kLedBefore &&
+                asides[i].source != kTimerBeginsAgain && (i > 0 || all.commands.empty()))
+                addSentences(all.text, asides[i]);
+        }
+        addSentences(all.text, majorityBackBefore(run));
+        return all;
+    });
+}
+
+/// "The messages from S2 to S1, S3 and S4 are dropped.", and the same for links that are cut in one direction.
+Steps withLossesAsOne(const Steps& steps, const Cluster& names) {
+    constexpr Time kSoon = 20'000;
+    const auto continues = [](StepRun run, const StoryStep& next) {
+        const StoryStep& last = run.back();
+        const auto share = [&](std::size_t end) {
+            return run.front().servers[end] == next.servers[end] && last.servers[end] == next.servers[end];
+        };
+        return (last.text.source == kIsDropped || last.text.source == kIsCutOneWay) &&
+               next.text.source == last.text.source && last.servers.size() == 2 && next.servers.size() == 2 &&
+               (share(0) || share(1)) && next.time - last.time < kSoon;
+    };
+    return mergedRuns(steps, continues, [&names](StepRun run) {
+        ServerSet senders;
+        ServerSet receivers;
+        for (const StoryStep& step : run) {
+            senders.insert(step.servers.front());
+            receivers.insert(step.servers.back());
+        }
+        StoryStep all = unionOf(run, Kind::action);
+        const bool isCut = run.back().text.source == kIsCutOneWay;
+        all.text = {isCut ? kIsCutOneWay : kAreDropped, {serverNames(senders, names), serverNames(receivers, names)}};
+        if (isCut)
+            all.text.next = run.back().text.next;
+        const auto carries = [](const StoryStep& each) { return !each.commands.empty(); };
+        if (std::all_of(run.begin(), run.end(), carries))
+            addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They carry %1."), {commandNames(all.commands)}});
+        else if (!all.commands.empty())
+            addSentences(all.text, {QT_TRANSLATE_NOOP("text", "Some carry %1."), {commandNames(all.commands)}});
+        return all;
+    });
+}
+
+/// The server that both steps are about; 0 if there is none.
+ServerId serverOfBoth(const StoryStep& one, const StoryStep& other) {
+    const auto shared =
+        std::find_first_of(one.servers.begin(), one.servers.end(), other.servers.begin(), other.servers.end());
+    return shared == one.servers.end() ? 0 : *shared;
+}
+
+/// "S3 loses its links to S1, S2 and S4.", and what the last of these steps says about the cluster.
+Steps withCutsAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+        if (run.back().text.source != kLinkIsCut || isPinned(run.back().event) || next.text.source != kLinkIsCut ||
+            next.time - run.back().time >= kQuickSuccession)
+            return false;
+        const ServerId hub = serverOfBoth(run.front(), run.size() > 1 ? run[1] : next);
+        return std::count(next.servers.begin(), next.servers.end(), hub) > 0;
+    };
+    return mergedRuns(steps, continues, [&names](StepRun run) {
+        StoryStep all = unionOf(run, Kind::action);
+        const ServerId hub = serverOfBoth(run[0], run[1]);
+        ServerSet others;
+        for (const ServerId id : all.servers)
+            others.insert(id);
+        others.erase(hub);
+        all.text = {QT_TRANSLATE_NOOP("text", "%1 loses its links to %2."),
+                    {names.nameOf(hub), serverNames(others, names)}};
+        // That one follower no longer hears its leader would sound as if the others did.
+        for (const Text& aside : run.back().text.next) {
+            if (aside.source != kNoLongerHears)
+                addSentences(all.text, aside);
+        }
+        return all;
+    });
+}
+
+/// To move a partition, people heal the network and split it again at the same moment.
+Steps withMovedPartitions(const Steps& steps, const IsPinned& isPinned) {
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+        return run.back().text.source == kHeals && !isPinned(run.back().event) && next.text.source == kCutsOff &&
+               next.time == run.back().time;
+    };
+    return mergedRuns(steps, continues, [](StepRun run) {
+        StoryStep moved = run.back();
+        moved.text.source = kNowCutsOff;
+        return moved;
+    });
+}
+
+/// One click stops a server and loses what it has sent. The run has the losses first, but people think of the crash.
+Steps withLossesOfCrash(const Steps& steps) {
+    const auto continues = [](StepRun run, const StoryStep& next) {
+        const StoryStep& last = run.back();
+        // Both sentences end with the senders and the receivers.
+        return (last.text.source == kIsDropped || last.text.source == kAreDropped) && next.text.source == kCrashes &&
+               next.time == last.time && last.text.arguments.end()[-2] == next.text.arguments.front();
+    };
+    return mergedRuns(steps, continues, [](StepRun run) {
+        StoryStep crash = run.back();
+        crash.text.source = QT_TRANSLATE_NOOP("text", "%1 crashes, and its last messages to %2 are lost.");
+        crash.text.arguments.push_back(run.front().text.arguments.back());
+        return crash;
+    });
+}
+
+/// Actions of one moment are one step if they are alike, or only settings. Others each need their picture: the second
+/// could hide or undo the first.
+Steps withActionsAsOne(const Steps& steps) {
+    constexpr std::size_t kMostJoined = 4;
+    const auto continues = [](StepRun run, const StoryStep& next) {
+        return run.back().kind == Kind::action && next.kind == Kind::action && next.time == run.back().time &&
+               run.size() < kMostJoined && next.event != run.back().event &&
+               (next.text.source == run.back().text.source || (next.servers.empty() && run.back().servers.empty()));
+    };
+    return mergedRuns(steps, continues, [](StepRun run) { return joined(run, Kind::action); });
+}
+
+} // namespace
+
+Steps withActionsMerged(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
+    const Steps ofServers = withLossesAsOne(withCrashesAsOne(steps, names), names);
+    return withActionsAsOne(
+        withLossesOfCrash(withCutsAsOne(withMovedPartitions(ofServers, isPinned), names, isPinned)));
+}
+
+Steps withTimeoutsAsOne(const Steps& steps, const Cluster& names) {
+    const auto asks = [](const StoryStep& step, const char* sentence) {
+        return step.text.source == kTimerRunsOut && step.text.next.size() == 1 &&
+               step.text.next.front().source == sentence;
+    };
+    const auto termOf = [](const StoryStep& step) { return step.text.next.front().arguments.back(); };
+    const auto continues = [&](StepRun run, const StoryStep& next) {
+        return asks(run.front(), kAsksForVotes) && asks(next, kAsksForVotesToo) && next.time == run.front().time &&
+               termOf(next) == termOf(run.front());
+    };
+    return mergedRuns(steps, continues, [&](StepRun run) {
+        StoryStep all = unionOf(run, Kind::action);
+        ServerSet candidates;
+        for (const ServerId id : all.servers)
+            candidates.insert(id);
+        all.text = {QT_TRANSLATE_NOOP("text", "%1 time out together, and ask for votes in term %2."),
+                    {serverNames(candidates, names), termOf(run.front())}};
+        return all;
+    });
+}
+
+void keepFewBlockades(Steps& steps) {
+    constexpr std::ptrdiff_t kMostKept = 4;
+    const auto isBlockade = [](const StoryStep& each) { return isAboutBlockade(each.text); };
+    if (std::count_if(steps.begin(), steps.end(), isBlockade) > kMostKept)
+        return;
+    for (StoryStep& step : steps)
+        step.isMinor = step.isMinor && !isBlockade(step);
+}
+
+void nameShutdowns(Steps& steps) {
+    ServerId leaving = 0;
+    bool hasLeft = false;
+    for (StoryStep& step : steps) {
+        if (step.text.source == kCrashes && hasLeft && step.servers.front() == leaving)
+            step.text.source = kIsShutDown;
+        if (step.kind == Kind::action)
+            leaving = step.text.source == kTransfers ? step.servers.front() : 0;
+        hasLeft = leaving != 0 &&
+                  (step.kind == Kind::stepsDown || step.kind == Kind::leader || (hasLeft && step.kind != Kind::action));
+    }
+}
+
+void nameEarlyTimeouts(Steps& steps) {
+    for (StoryStep& step : steps) {
+        if (step.text.source == kTimerRunsOut && says(step.text, kHearsOfTermFrom))
+            step.text.source = kTimerRunsOutEarly;
+    }
+}
+
+} // namespace raft::story

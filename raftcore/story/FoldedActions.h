@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/story/Folding.h"
+#include "raftcore/story/StepRuns.h"
+
+// The passes that fold the steps in which somebody acts.
+
+namespace raft::story {
+
+/// Actions that people think of as one become one step: several crashes, the cuts around a server, a moved partition.
+Steps withActionsMerged(const Steps& steps, const Cluster& names, const IsPinned& isPinned);
+/// "S2 and S5 time out together, and ask for votes in term 2."
+Steps withTimeoutsAsOne(const Steps& steps, const Cluster& names);
+/// Many blocked messages only steer a run to where its author wants it. A few are what the run is about.
+void keepFewBlockades(Steps& steps);
+/// A server that has handed over its leadership, and is stopped by the next action, has not had an accident.
+void nameShutdowns(Steps& steps);
+/// Under a working leader, a plain timeout would have no reason. Only for timers that run by themselves.
+void nameEarlyTimeouts(Steps& steps);
+
+} // namespace raft::story
