@@ -30898,10 +30898,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Snapshot trifft ein, während ein Follower Einträge anwendet</translation>
     </message>
     <message>
-        <source>That needs a majority of the old voters and a majority of the new.</source>
-        <translation>Dafür braucht es eine Mehrheit der alten Wähler und eine Mehrheit der neuen.</translation>
-    </message>
-    <message>
         <source>%1 had not yet committed %2.</source>
         <translation>%1 hatte %2 noch nicht committet.</translation>
     </message>
@@ -30995,7 +30991,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source> of term </source>
-        <extracomment>After &quot;Entry 2&quot; or &quot;5 entries&quot;, and before the number of a term</extracomment>
+        <extracomment>After &quot;x=1&quot;, &quot;Entry 2&quot; or &quot;5 entries&quot;, and before the number of a term</extracomment>
         <translation> aus Term </translation>
     </message>
     <message>
@@ -31735,6 +31731,39 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>waits</source>
         <extracomment>Beside a message for a server that is paused</extracomment>
         <translation>wartet</translation>
+    </message>
+    <message>
+        <source>Its entry “old+new” needs a majority of the old voters and a majority of the new.</source>
+        <translation>Ihr Eintrag „old+new“ braucht eine Mehrheit der alten und eine Mehrheit der neuen Wähler.</translation>
+    </message>
+    <message>
+        <source>%1 is removed, and does not count.</source>
+        <translation>%1 ist entfernt und zählt nicht.</translation>
+    </message>
+    <message>
+        <source>%1 are removed, and do not count.</source>
+        <translation>%1 sind entfernt und zählen nicht.</translation>
+    </message>
+    <message>
+        <source>A majority is back.</source>
+        <translation>Es gibt wieder eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>No majority is left.</source>
+        <translation>Es bleibt keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>%1 has no majority.</source>
+        <translation>%1 hat keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>Changing the members under faults: %1</source>
+        <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
+        <translation>Mitglieder ändern bei Störungen: %1</translation>
+    </message>
+    <message>
+        <source>%2 sends its entries to %1.</source>
+        <translation>%2 sendet seine Einträge an %1.</translation>
     </message>
 </context>
 </TS>

@@ -30866,10 +30866,6 @@ Click to go to the event that wrote it.</source>
         <translation>跟随者应用条目时收到快照</translation>
     </message>
     <message>
-        <source>That needs a majority of the old voters and a majority of the new.</source>
-        <translation>这需要旧投票成员的多数派，也需要新投票成员的多数派。</translation>
-    </message>
-    <message>
         <source>%1 had not yet committed %2.</source>
         <translation>%1 还没有提交 %2。</translation>
     </message>
@@ -30963,7 +30959,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source> of term </source>
-        <extracomment>After &quot;Entry 2&quot; or &quot;5 entries&quot;, and before the number of a term</extracomment>
+        <extracomment>After &quot;x=1&quot;, &quot;Entry 2&quot; or &quot;5 entries&quot;, and before the number of a term</extracomment>
         <translation> · 任期 </translation>
     </message>
     <message>
@@ -31703,6 +31699,39 @@ Click to go to the event that wrote it.</source>
         <source>waits</source>
         <extracomment>Beside a message for a server that is paused</extracomment>
         <translation>等待中</translation>
+    </message>
+    <message>
+        <source>Its entry “old+new” needs a majority of the old voters and a majority of the new.</source>
+        <translation>它的条目“old+new”需要旧投票成员的多数派，也需要新投票成员的多数派。</translation>
+    </message>
+    <message>
+        <source>%1 is removed, and does not count.</source>
+        <translation>%1 已被移除，不计入。</translation>
+    </message>
+    <message>
+        <source>%1 are removed, and do not count.</source>
+        <translation>%1 已被移除，不计入。</translation>
+    </message>
+    <message>
+        <source>A majority is back.</source>
+        <translation>多数派恢复了。</translation>
+    </message>
+    <message>
+        <source>No majority is left.</source>
+        <translation>不再有多数派。</translation>
+    </message>
+    <message>
+        <source>%1 has no majority.</source>
+        <translation>%1 没有多数派。</translation>
+    </message>
+    <message>
+        <source>Changing the members under faults: %1</source>
+        <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
+        <translation>故障下的成员变更：%1</translation>
+    </message>
+    <message>
+        <source>%2 sends its entries to %1.</source>
+        <translation>%2 把自己的条目发给 %1。</translation>
     </message>
 </context>
 </TS>

@@ -118,8 +118,11 @@ private:
         StoryStep& step = telling_.steps.back();
         step.commands = missedBy(cluster_, *cluster_.findHost(id));
         if (!step.commands.empty())
-            addSentences(step.text, {telling_.isSound ? QT_TRANSLATE_NOOP("text", "%1 has missed %2.") : kLacks,
-                                     {nameOf(id), commandNames(step.commands)}});
+            addSentences(
+                step.text,
+                {telling_.isSound ? QT_TRANSLATE_NOOP("text", "%1 has missed %2.") : kLacks,
+                 {nameOf(id),
+                  commandNamesBeside(step.commands, inPlacesOf(step.commands, cluster_.server(id).persistent.log))}});
         else if (telling_.isSound && action_.is<action::Restart>())
             addSentences(step.text, kKeptOnDisk);
         // That is why its term is about to jump. A pre-vote names a term that has not begun.

@@ -571,12 +571,11 @@ void Commands::tellLost(const Telling& telling, const std::vector<Key>& keys, bo
     }
     if (lost.empty())
         return;
-    std::vector<std::string> names{commandNames(lost, Place::atBeginning)};
-    // Without its term, "entry 2" would be taken for the one that is committed there.
-    if (const Term term = lost.front().entry.term;
-        isReplaced && !lost.front().entry.command()->isNamed() && term == lost.back().entry.term)
-        //: After "Entry 2" or "5 entries", and before the number of a term
-        names.front() += asWords(QT_TRANSLATE_NOOP("text", " of term ")) + number(term);
+    std::vector<IndexedEntry> others = inPlacesOf(lost, telling.cluster.committed());
+    // An entry without a name is called by its index, whatever has taken its place.
+    for (IndexedEntry& each : others)
+        each.entry = lost.front().entry.command()->isNamed() ? each.entry : Entry{each.entry.term};
+    const std::vector<std::string> names{commandNamesBeside(lost, others, Place::atBeginning)};
     Text text =
         isReplaced
             ? counted(lost.size(),

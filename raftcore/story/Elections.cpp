@@ -253,7 +253,8 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
     const std::vector<IndexedEntry> lacked =
         lackedBy(telling.state().persistent.log, telling.cluster.server(*ahead.begin()).persistent.log);
     if (!lacked.empty())
-        addSentences(text, {kLacks, {telling.name(), commandNames(lacked)}});
+        addSentences(
+            text, {kLacks, {telling.name(), commandNamesBeside(lacked, inPlacesOf(lacked, candidate.persistent.log))}});
     // Otherwise the picture would suggest that the longer log wins.
     if (const LogEnd own = endOf(candidate), other = endOf(telling.cluster.server(*ahead.begin()));
         own.index >= other.index && own.term < other.term)

@@ -226,9 +226,12 @@ void nameShutdowns(Steps& steps) {
 }
 
 void nameEarlyTimeouts(Steps& steps) {
-    for (StoryStep& step : steps) {
-        if (step.text.source == kTimerRunsOut && says(step.text, kHearsOfTermFrom))
-            step.text.source = kTimerRunsOutEarly;
+    // Whether a leader steps down before the next one is elected.
+    bool deposes = false;
+    for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+        deposes = says(step->text, kHearsOfTermFrom) || (deposes && step->kind != Kind::leader);
+        if (step->text.source == kTimerRunsOut && deposes)
+            step->text.source = kTimerRunsOutEarly;
     }
 }
 

@@ -314,8 +314,8 @@ void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
         if (step.text.source == kEndsJoint && !isDisturbed && !says(step.text, kLeadsWithoutVote))
             step.kind = Kind::detail;
     }
-    constexpr std::ptrdiff_t kFewActions = 3;
-    const auto isAction = [](const StoryStep& each) { return each.kind == Kind::action; };
+    constexpr std::ptrdiff_t kFewActions = 4;
+    const auto isAction = [](const StoryStep& each) { return each.isAction(); };
     const auto beginsJoint = [](const StoryStep& each) { return each.text.source == kBeginsJoint; };
     if (std::count_if(steps.begin(), steps.end(), isAction) > kFewActions ||
         std::count_if(steps.begin(), steps.end(), beginsJoint) > 1)

@@ -261,13 +261,13 @@ void Followers::checkCaughtUp(const Telling& telling) {
                   ? QT_TRANSLATE_NOOP("text", "%1 has caught up, from a snapshot and the entries after it.")
               : got.empty() ? QT_TRANSLATE_NOOP("text", "%1 has caught up.")
                             : kHasCaughtUp,
-              {telling.name(), commandNames(got)});
+              {telling.name(), commandNamesBeside(got, repair.gaveUp)});
     // The snapshot was sent while the server was away, so no step has told why.
     if (repair.hasSnapshot && !repair.getsSnapshot)
         addSentences(text, {QT_TRANSLATE_NOOP("text", "Some missing entries were no longer in the log of %1."),
                             {telling.cluster.nameOf(leader)}});
     if (!repair.gaveUp.empty())
-        addSentences(text, {kGaveUp, {telling.name(), commandNames(repair.gaveUp)}});
+        addSentences(text, {kGaveUp, {telling.name(), commandNamesBeside(repair.gaveUp, got)}});
     telling.tell(StoryKind::caughtUp, std::move(text), {telling.host->id()}, got);
 }
 

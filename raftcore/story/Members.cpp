@@ -113,6 +113,15 @@ void Members::observe(const Telling& telling) {
     }
 }
 
+ServerSet Members::removedButRunning(const Cluster& cluster) const {
+    ServerSet running;
+    for (const Host& host : cluster.hosts()) {
+        if (host.isActive() && removed_.contains(host.id()))
+            running.insert(host.id());
+    }
+    return running;
+}
+
 void Members::tellAppended(const Telling& telling, const Configuration& next) {
     const Cluster& cluster = telling.cluster;
     const std::string voters = serverNames(next.voters, cluster);
@@ -166,6 +175,7 @@ void Members::followCommits(const Telling& telling) {
         if (!next)
             continue;
         const Configuration before = std::exchange(committed_, *next);
+        removed_ = removed_.united(before.members()).without(next->members());
         if (!next->outgoing.empty() || (next->voters == before.voters && before.outgoing.empty()))
             continue;
         Text text =

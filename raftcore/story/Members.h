@@ -11,7 +11,7 @@ namespace raft::story {
 inline constexpr const char* kBeginsJoint =
     QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration, with the old voters %2 and the new voters %3.");
 inline constexpr const char* kNeedsBothMajorities =
-    QT_TRANSLATE_NOOP("text", "That needs a majority of the old voters and a majority of the new.");
+    QT_TRANSLATE_NOOP("text", "Its entry “old+new” needs a majority of the old voters and a majority of the new.");
 inline constexpr const char* kFirstLearner =
     QT_TRANSLATE_NOOP("text", "%1 first gets the log as a learner, without a vote.");
 inline constexpr const char* kFirstLearners =
@@ -34,6 +34,8 @@ public:
     explicit Members(const Cluster& start);
 
     void observe(const Telling& telling);
+    /// The servers that still run, although a committed change has removed them.
+    [[nodiscard]] ServerSet removedButRunning(const Cluster& cluster) const;
 
 private:
     void tellAppended(const Telling& telling, const Configuration& next);
@@ -42,6 +44,7 @@ private:
     /// The last configuration that is committed, and how far the committed log was searched for it.
     Configuration committed_;
     Index searched_ = 0;
+    ServerSet removed_;
     bool isRollbackTold_ = false;
 };
 

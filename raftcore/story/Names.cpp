@@ -57,6 +57,30 @@ std::string commandNames(const std::vector<IndexedEntry>& commands, Place place)
     return enumerated(names);
 }
 
+std::string commandNamesBeside(const std::vector<IndexedEntry>& commands, const std::vector<IndexedEntry>& others,
+                               Place place) {
+    const auto differInTerm = [](const IndexedEntry& one, const IndexedEntry& other) {
+        return one.entry.term != other.entry.term &&
+               commandName(one, Place::within) == commandName(other, Place::within);
+    };
+    if (std::find_first_of(commands.begin(), commands.end(), others.begin(), others.end(), differInTerm) ==
+            commands.end() ||
+        commands.front().entry.term != commands.back().entry.term)
+        return commandNames(commands, place);
+    //: After "x=1", "Entry 2" or "5 entries", and before the number of a term
+    return commandNames(commands, place) + asWords(QT_TRANSLATE_NOOP("text", " of term ")) +
+           number(commands.front().entry.term);
+}
+
+std::vector<IndexedEntry> inPlacesOf(const std::vector<IndexedEntry>& commands, const Log& log) {
+    std::vector<IndexedEntry> found;
+    for (const IndexedEntry& each : commands) {
+        if (log.has(each.index))
+            found.push_back({each.index, log.at(each.index)});
+    }
+    return found;
+}
+
 std::vector<IndexedEntry> commandsIn(const Message& message) {
     std::vector<IndexedEntry> commands;
     if (const auto* request = std::get_if<AppendEntries>(&message.body)) {

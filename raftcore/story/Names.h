@@ -160,6 +160,13 @@ enum class Place : std::uint8_t { within, atBeginning };
 /// "x=1, x=2 and “del y”", or "7 commands". An entry whose command is not known is "entry 3".
 std::string commandNames(const std::vector<IndexedEntry>& commands, Place place = Place::within);
 
+/// The same with their term, if that is all that tells one of them from one of the `others`: "x=1 of term 2".
+std::string commandNamesBeside(const std::vector<IndexedEntry>& commands, const std::vector<IndexedEntry>& others,
+                               Place place = Place::within);
+
+/// What a log has in the places of these commands.
+std::vector<IndexedEntry> inPlacesOf(const std::vector<IndexedEntry>& commands, const Log& log);
+
 /// The commands with a name that a message carries.
 std::vector<IndexedEntry> commandsIn(const Message& message);
 

@@ -309,6 +309,12 @@ void Narrator::observeAction(const Telling& telling) {
         addSentences(step->text, prospectText(telling.cluster, now, prospect_));
         addSentences(step->text, isFault ? Text() : backInTimeText(telling, now));
         addSentences(step->text, uncountedText(telling.cluster));
+        if (const ServerSet removed = members_.removedButRunning(telling.cluster);
+            !removed.empty() && (now == Prospect::leaderLacksMajority || now == Prospect::electionImpossible))
+            addSentences(step->text,
+                         counted(removed.size(), QT_TRANSLATE_NOOP("text", "%1 is removed, and does not count."),
+                                 QT_TRANSLATE_NOOP("text", "%1 are removed, and do not count."),
+                                 {serverNames(removed, telling.cluster)}));
         addSentences(step->text, isHarmless ? deafFollowerText(telling) : Text());
         step->isMinor = false;
     } else if (changesLinks && !step->isMinor) {

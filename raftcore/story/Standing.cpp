@@ -135,6 +135,21 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
              number(voters.size())}};
 }
 
+Text changeOfMajority(const Cluster& before, const Cluster& after) {
+    const Prospect earlier = prospectOf(before);
+    const Prospect now = prospectOf(after);
+    if (earlier == Prospect::unknown || now == Prospect::unknown)
+        return {};
+    const bool hadOne = earlier == Prospect::leaderHasMajority || explaining::mayElect(before);
+    const bool hasOne = now == Prospect::leaderHasMajority || explaining::mayElect(after);
+    if (hadOne != hasOne)
+        return hasOne ? QT_TRANSLATE_NOOP("text", "A majority is back.")
+                      : QT_TRANSLATE_NOOP("text", "No majority is left.");
+    if (earlier == Prospect::leaderHasMajority && now == Prospect::leaderLacksMajority)
+        return {QT_TRANSLATE_NOOP("text", "%1 has no majority."), {after.nameOf(after.leader())}};
+    return {};
+}
+
 static Text leaderText(const Cluster& cluster, const Host& leader) {
     const std::string name = cluster.nameOf(leader.id());
     const std::string term = number(leader.server.state().persistent.currentTerm);

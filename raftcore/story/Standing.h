@@ -39,6 +39,9 @@ Prospect prospectOf(const Cluster& cluster);
 /// A sentence for each but `unknown`. `before` is the prospect before the last action.
 Text prospectText(const Cluster& cluster, Prospect now, Prospect before);
 
+/// In very few words, that a majority has been lost or has come back between two moments. Empty if neither is so.
+Text changeOfMajority(const Cluster& before, const Cluster& after);
+
 /// "S2 leads term 2, and x is 1. S4 is stopped." Empty if nothing is known.
 Text standingOf(const Cluster& cluster);
 

@@ -218,6 +218,9 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     if (isRefusal || step.text.source == kChangeCommitted ||
         (isAlone && (step.text.source == kSeveralCrash || isUndone)))
         return briefTextOf(step);
+    // Nothing else says what that entry is.
+    if (says(step.text, kNeedsBothMajorities))
+        return briefTextOf(step);
     Text text = shortestTextOf(step);
     if (text.empty())
         text = firstSentenceOf(step.text);

@@ -20,7 +20,7 @@ bool leavesNoTrace(const StoryStep& step);
 enum class Keeping : std::uint8_t {
     briefly, ///< it is only the way to an outcome
     usually,
-    longest, ///< the author has done it
+    longest, ///< the author has done it, or the video ends with it
 };
 Keeping keepingOf(const StoryStep& step);
 

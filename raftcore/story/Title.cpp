@@ -169,9 +169,8 @@ static Text titleOfTransfer(const Search& run) {
     return QT_TRANSLATE_NOOP("text", "A leader tries to hand over");
 }
 
-/// "Raft under faults: a partition and 2 crashes", for a run that no single lesson covers. It claims nothing but what
-/// was done.
-static Text titleOfFaults(const std::vector<Action>& actions) {
+/// "a partition and 2 crashes"
+static std::string faultsIn(const std::vector<Action>& actions) {
     std::vector<std::string> faults;
     // A timeout at the start only chooses the first leader.
     const auto first = std::find_if_not(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Timeout>));
@@ -189,8 +188,13 @@ static Text titleOfFaults(const std::vector<Action>& actions) {
     add(&Action::is<action::Stop>, QT_TRANSLATE_NOOP("text", "a crash"), QT_TRANSLATE_NOOP("text", " crashes"));
     add(&Action::is<action::Timeout>, QT_TRANSLATE_NOOP("text", "a forced timeout"),
         QT_TRANSLATE_NOOP("text", " forced timeouts"));
+    return story::enumerated(faults);
+}
+
+/// For a run that no single lesson covers. It claims nothing but what was done.
+static Text titleOfFaults(const std::vector<Action>& actions) {
     //: Before a list such as "a partition and 2 crashes"
-    return {QT_TRANSLATE_NOOP("text", "Raft under faults: %1"), {story::enumerated(faults)}};
+    return {QT_TRANSLATE_NOOP("text", "Raft under faults: %1"), {faultsIn(actions)}};
 }
 
 /// The rarer a thing is, the more likely the run was made for it. Empty if it has nothing rare.
@@ -214,21 +218,27 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return {QT_TRANSLATE_NOOP("text", "A run that breaks %1"),
                 {run.first(StoryKind::violation)->text.arguments.front()}};
     const auto endsChange = [](const StoryStep& each) { return each.text.source == story::kChangeCommitted; };
+    const auto faults = std::count_if(actions.begin(), actions.end(), disturbs);
     const auto changes = std::count_if(run.steps.begin(), run.steps.end(), endsChange);
-    if (run.follows(run.saying(story::kAsksThoughRemoved), StoryKind::stepsDown) && changes <= 1)
+    if (run.follows(run.saying(story::kAsksThoughRemoved), StoryKind::stepsDown) && changes <= 1 && faults <= 1)
         return QT_TRANSLATE_NOOP("text", "A removed server disturbs the cluster");
     if (run.says(story::kIsNoVoter) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A leader removes itself, and then steps down");
     if (run.has(StoryKind::configuration) || run.says(story::kIsToJoin))
-        return QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster");
+        //: Before a list such as "a partition and 2 crashes"
+        return faults > 1
+                   ? Text(QT_TRANSLATE_NOOP("text", "Changing the members under faults: %1"), {faultsIn(actions)})
+                   : Text(QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster"));
     if (run.says(story::kJoinsAsLearner) || run.says(story::kJoinAsLearners))
         return QT_TRANSLATE_NOOP("text", "A learner gets the log, but does not count");
     if (const auto refusal = run.saying(story::kHasVoted); refusal != run.steps.end() && !refusal->text.next.empty())
         return QT_TRANSLATE_NOOP("text", "A vote survives a crash");
-    // One server is usually shut down after a handover. With more faults, that is only how the run begins.
+    // One server is usually shut down after a handover, and one fault makes it fail. With others, it is only how the
+    // run begins.
     if (run.says(story::kTransfers))
-        return std::count_if(actions.begin(), actions.end(), disturbs) > 1 ? titleOfFaults(actions)
-                                                                           : titleOfTransfer(run);
+        return faults > (run.says(story::kCrashes) || run.says(story::kGivesUpTransfer) ? 1 : 0)
+                   ? titleOfFaults(actions)
+                   : titleOfTransfer(run);
     const auto count = [&run](const char* sentence) {
         return std::count_if(run.steps.begin(), run.steps.end(),
                              [sentence](const StoryStep& each) { return story::says(each.text, sentence); });

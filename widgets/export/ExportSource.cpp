@@ -251,7 +251,8 @@ void ExportSource::goOnToOutcome() {
     for (const raft::StoryStep& step : future.steps) {
         const bool beginsElection = step.kind == Kind::election || step.kind == Kind::leader ||
                                     step.text.source == raft::story::kAsksThoughRemoved;
-        if (beginsElection && leaders == 0)
+        const bool endsRule = step.kind == Kind::stepsDown && step.servers.front() == end.leader();
+        if ((beginsElection || endsRule) && leaders == 0)
             return;
         leaders -= step.kind == Kind::leader ? 1 : 0;
         if (!step.isMinor && kOutcomes.contains(step.kind) && timeline_.seek(step.event + 1, kMostEvents))

@@ -111,6 +111,7 @@ void letOutcomeEnd(const Story& story, raft::BranchId branch, ExportedSteps& ste
         return;
     outcome.parts.rank = outcome.parts.rank == 0 ? 0 : story.size();
     outcome.parts.isRoutine = false;
+    outcome.parts.keeping = raft::Keeping::longest;
     outcome.parts.shortest = outcome.parts.brief.empty() ? outcome.parts.shortest : outcome.parts.brief;
     scene::StepParts& standing = listingOf(story.back(), branch, steps).parts;
     standing.isRoutine = true;
@@ -118,14 +119,15 @@ void letOutcomeEnd(const Story& story, raft::BranchId branch, ExportedSteps& ste
 }
 
 /// `step` is one of `story`.
-scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const Story& proposed, bool isRoutine) {
+scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const Story& proposed, bool isRoutine,
+                         const raft::BranchHistory& history) {
     const scene::Words& words = pictureWords();
     const raft::StoryStep told = raft::forVideo(step);
     scene::StepParts parts{.isRoutine = isRoutine,
                            .sending = words.say(raft::sendingOf(step)),
                            .stepDown = words.say(raft::stepDownOf(told)),
                            .brief = words.say(raft::briefTextOf(told)),
-                           .shortest = words.say(raft::shortestTextOf(step)),
+                           .shortest = shortestWordsOf(raft::shortestTextOf(step), step, story, history),
                            .keeping = raft::keepingOf(step)};
     if (raft::leavesNoTrace(step))
         parts.shortest.clear();
@@ -137,8 +139,10 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
         (isRoutine && step.kind == raft::StoryKind::committed && step.event == proposed.front().event))
         parts.shortest.clear();
     // The outcome stays longest, and whole.
-    if (step.event == proposed.back().event)
-        parts.shortest = parts.brief;
+    if (step.event == proposed.back().event) {
+        parts.shortest = parts.brief = wordsOf(raft::briefTextOf(told), step, history);
+        parts.keeping = raft::Keeping::longest;
+    }
     return parts;
 }
 
@@ -187,7 +191,8 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
         const bool isProposed = proposes && ranks.contains(step.event);
         const std::string text = wordsOf(use == StepsFor::video ? raft::forVideo(step).text : step.text, step,
                                          source.timeline().history(branch));
-        scene::StepParts parts = partsOf(step, story, proposed, !needed.contains(step.event));
+        scene::StepParts parts =
+            partsOf(step, story, proposed, !needed.contains(step.event), source.timeline().history(branch));
         parts.rank = isProposed ? ranks[step.event] : 0;
         if (listed == steps.end()) {
             listed = steps.insert(

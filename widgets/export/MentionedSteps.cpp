@@ -3,6 +3,7 @@
 
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Shortening.h"
+#include "raftcore/story/Standing.h"
 #include "raftcore/story/StepTexts.h"
 #include "widgets/text/Catalogue.h"
 
@@ -17,6 +18,15 @@ ExportedStep& listingOf(const raft::StoryStep& step, raft::BranchId branch, Expo
 std::string wordsOf(raft::Text text, const raft::StoryStep& step, const raft::BranchHistory& history) {
     if (step.kind == raft::StoryKind::committed)
         raft::addSentences(text, raft::majorityOf(step, history.stateAfter(step.event + 1)));
+    return pictureWords().say(text);
+}
+
+std::string shortestWordsOf(raft::Text text, const raft::StoryStep& step, const std::vector<raft::StoryStep>& story,
+                            const raft::BranchHistory& history) {
+    // A step can be several actions, so the comparison is with the step before it.
+    if (step.kind == raft::StoryKind::action && text.next.empty() && &step != story.data())
+        raft::addSentences(text, raft::story::changeOfMajority(history.stateAfter(std::prev(&step)->event + 1),
+                                                               history.stateAfter(step.event + 1)));
     return pictureWords().say(text);
 }
 
@@ -125,6 +135,12 @@ private:
         };
         if (use_ != StepsFor::video && listing(step).isCaption)
             std::erase_if(named, isCovered);
+        // That a candidate lacks a command must not be said beside a picture in which it has caught up.
+        if (use_ != StepsFor::video &&
+            (step.kind == Kind::caughtUp || std::ranges::count(missing_, Kind::caughtUp, &raft::StoryStep::kind) > 0))
+            std::erase_if(named, [](const raft::StoryStep* each) {
+                return raft::isRefusedForItsLog(*each) && raft::stepDownOf(*each).empty();
+            });
         showCaptionsNotIn(named);
         if (use_ == StepsFor::video)
             proposeInPassing(named, step);
@@ -157,7 +173,10 @@ private:
     void proposeInPassing(const Missing& named, const raft::StoryStep& next) {
         for (const raft::StoryStep* each : named) {
             ExportedStep& listed = listing(*each);
-            listed.text = pictureWords().say(raft::mentionOf(*each, next, false));
+            // A slide explains the entries of a change, but a video has no time for that.
+            const raft::Text fewest = each->kind == Kind::configuration ? raft::shortestTextOf(*each) : raft::Text();
+            listed.text = shortestWordsOf(fewest.empty() ? raft::mentionOf(*each, next, false) : fewest, *each, story_,
+                                          source_.timeline().history(branch_));
             listed.parts = {.rank = 1,
                             .isRoutine = true,
                             .shortest = raft::leavesNoTrace(*each) ? "" : listed.text,

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Names.h"
 #include "tests/widgets/export/ActedScenes.h"
 
 // A scene with several parts is titled by all of them, and nothing changes in its pictures without a word.
@@ -118,6 +119,74 @@ TEST_F(LongerScenes, ANarrowPanelSaysWhyALargeSideHasNoMajority) {
     EXPECT_TRUE(has(wordsOfFigure(), "only 2 running"));
     EXPECT_FALSE(std::ranges::any_of(wordsOfFigure(),
                                      [](const std::string& each) { return each.ends_with("S5: no majority"); }));
+}
+
+TEST_F(LongerScenes, EntriesWithOneCommandAreToldApartByTheirTerms) {
+    act(R"({"at": 392, "do": "stop", "server": 2}, {"do": "stop", "server": 1},
+           {"do": "submit", "server": 3, "command": "job=7"}, {"at": 594, "do": "stop", "server": 3},
+           {"at": 640, "do": "restart", "server": 2}, {"do": "restart", "server": 1}, {"do": "timeout", "server": 2}, )" +
+            write(800, "job=7") + R"(, {"at": 1100, "do": "restart", "server": 3})",
+        110);
+    for (const char* words :
+         {"job=7 of term 1 is lost", "It has missed job=7 of term 2.", "It gave up job=7 of term 1."})
+        EXPECT_TRUE(has(texts(), words)) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(wordsOfFigure(), "was 1"));
+}
+
+TEST_F(LongerScenes, ARemovedServerNeitherCountsNorChangesTheEnd) {
+    act(R"({"at": 252.868, "do": "submit", "server": "leader", "command": "set owner ana"},
+           {"at": 357.383, "do": "setOptions", "jointConsensus": true},
+           {"at": 357.383, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [], "method": "joint"},
+           {"at": 578.614, "do": "stop", "server": 1},
+           {"at": 578.614, "do": "stop", "server": 2},
+           {"at": 1167.47, "do": "restart", "server": 1},
+           {"at": 1326, "do": "submit", "server": "leader", "command": "set owner bo"})",
+        141, 4);
+    EXPECT_TRUE(has({stepWith("S1 and S2 crash").text}, "S4 is removed, and does not count."));
+    EXPECT_TRUE(has({texts().back()}, "owner=bo to S3, and it is committed.")) << texts().back();
+    static_cast<void>(
+        source_->picture(stepWith("cannot win").moment, source_->look({960, 540}, {scene::Part::stage}), true));
+    EXPECT_FALSE(scene::factsOf(source_->maker().frame()).joint) << "only the removed server is still in that phase";
+    EXPECT_EQ(source_->title(), "Changing the members under faults: 2 crashes");
+}
+
+TEST_F(LongerScenes, AShortVideoShowsTheRepairThatReplacesEntriesAndSaysWhenNoMajorityIsLeft) {
+    act(R"({"at": 262.799, "do": "partition", "groups": [[1, 4, 5], [2, 3]]},
+           {"at": 510.244, "do": "submit", "server": "leader", "command": "set room 101"},
+           {"at": 689.664, "do": "submit", "server": 3, "command": "set room 202"},
+           {"at": 838.919, "do": "stop", "server": 5},
+           {"at": 910.469, "do": "healAll"})",
+        230, 5);
+    for (const char* words : {"S5 crashes. No majority is left.", "A majority is back."})
+        EXPECT_TRUE(has(textsOfGif(), words)) << raft::listOf(textsOfGif(), "\n");
+    const auto isRepair = [](const raft::Cluster& then) {
+        return std::ranges::any_of(then.inFlight(), [](const raft::InFlight& each) {
+            return each.message->term == 3 && !raft::story::commandsIn(*each.message).empty();
+        });
+    };
+    EXPECT_TRUE(textsWhile(isRepair).contains("S4 sends its entries to S2 and S3."));
+}
+
+TEST_F(LongerScenes, AHandoverBeforeAPartitionIsOnlyHowTheSceneBegins) {
+    act(R"({"at": 211.779, "do": "submit", "server": "leader", "command": "set zone east"},
+           {"at": 331.876, "do": "setOptions", "leadershipTransfer": true},
+           {"at": 331.876, "do": "transfer", "to": 1},
+           {"at": 362.992, "do": "partition", "groups": [[3, 4]]},
+           {"at": 461.64, "do": "submit", "server": "leader", "command": "set zone west"},
+           {"at": 854.312, "do": "healAll"})",
+        218, 5);
+    EXPECT_EQ(source_->title(), "Raft under faults: a handover and a partition");
+    EXPECT_FALSE(has({texts().back()}, "lacks")) << "its picture has equal logs";
+}
+
+TEST_F(LongerScenes, ATimeoutIsEarlyEvenIfTheLeaderStepsDownInALaterStep) {
+    act(R"({"at": 346.291, "do": "stop", "server": 2},
+           {"at": 346.291, "do": "submit", "server": "leader", "command": "set seat Ana"},
+           {"at": 547.08, "do": "timeout", "server": 1},
+           {"at": 878.082, "do": "submit", "server": "leader", "command": "set seat Ben"},
+           {"at": 1066.332, "do": "restart", "server": 2})",
+        135, 3);
+    EXPECT_TRUE(has(texts(), "runs out early. S1 asks for votes")) << raft::listOf(texts(), "\n");
 }
 
 } // namespace raftarium

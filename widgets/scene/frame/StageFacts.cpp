@@ -333,7 +333,13 @@ const raft::Host* jointHost(const Frame& frame) {
     if (const raft::ServerId leader = cluster.leader(); leader != 0)
         return isJoint(cluster.findHost(leader)) ? cluster.findHost(leader) : nullptr;
     for (const raft::Host& host : cluster.hosts()) {
-        if (isJoint(&host) && acts(host))
+        // A removed server can campaign with a joint configuration that the others have long left.
+        const auto isLater = [&host](const raft::Host& other) {
+            const raft::ServerState& state = other.server.state();
+            return state.configurationIndex > host.server.state().configurationIndex &&
+                   state.configurationIndex <= other.server.state().commitIndex;
+        };
+        if (isJoint(&host) && acts(host) && std::none_of(cluster.hosts().begin(), cluster.hosts().end(), isLater))
             return &host;
     }
     return isJoint(chosen) ? chosen : nullptr;
@@ -420,7 +426,14 @@ std::vector<LostFact> lostFacts(const Frame& frame) {
     std::vector<LostFact> facts;
     for (const raft::LostEntry& lost : frame.lost) {
         const EntryFact entry{lost.index, lost.entry.term, EntryState::lost, lost.entry.configuration() != nullptr};
-        facts.push_back({lost.server, {entry, shortCommand(lost.entry)}, whatClientKnows(frame.cluster, lost.request)});
+        const raft::Host* host = frame.cluster.findHost(lost.server);
+        const bool hasSameCommand =
+            host && host->server.state().persistent.log.has(lost.index) &&
+            shortCommand(host->server.state().persistent.log.at(lost.index)) == shortCommand(lost.entry);
+        facts.push_back({lost.server,
+                         {entry, shortCommand(lost.entry)},
+                         whatClientKnows(frame.cluster, lost.request),
+                         hasSameCommand});
     }
     return facts;
 }

@@ -71,6 +71,8 @@ struct LostFact {
     raft::ServerId server = 0;
     NamedEntry lost;
     ClientKnows client = ClientKnows::nothing;
+    /// Whether the entry in its place has the same command, so that only their terms differ.
+    bool hasSameCommand = false;
 
     friend bool operator==(const LostFact&, const LostFact&) = default;
 };

@@ -23,9 +23,10 @@ std::string replacedCommands(raft::ServerId server, const std::vector<LostFact>&
     std::vector<std::string> commands;
     for (const EntryFact& entry : replacedIn(server, lost)) {
         const auto isIt = [&](const LostFact& each) { return each.server == server && each.lost.entry == entry; };
-        commands.push_back(std::find_if(lost.begin(), lost.end(), isIt)->lost.command);
+        const LostFact& fact = *std::find_if(lost.begin(), lost.end(), isIt);
+        commands.push_back(fact.lost.command);
         // For a read, "was x?" would be taken for a question.
-        if (commands.back().empty() || commands.back().ends_with('?'))
+        if (commands.back().empty() || commands.back().ends_with('?') || fact.hasSameCommand)
             return {};
     }
     return raft::listOf(commands);

@@ -76,12 +76,19 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         refusing.size(), QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
         QT_TRANSLATE_NOOP("text", "The logs of %1 do not match, so %2 tries an earlier index."),
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
-    texts.push_back({*first + 1, words.say(text), true});
+    // Without the repair, a heartbeat would seem to replace entries.
+    const std::string brief =
+        firstMarked(timeline.history(), *first, last + 1, raft::mark::kDeleted)
+            ? words.say({QT_TRANSLATE_NOOP("text", "%2 sends its entries to %1."), text.arguments})
+            : "";
+    texts.push_back({.events = *first + 1, .text = words.say(text), .isAside = true, .brief = brief});
     // That text must not stand over a log that grows.
     if (match)
-        texts.push_back({*match + 1,
-                         words.say(QT_TRANSLATE_NOOP("text", "Now there is a match, and the missing entries follow.")),
-                         true});
+        texts.push_back(
+            {.events = *match + 1,
+             .text = words.say(QT_TRANSLATE_NOOP("text", "Now there is a match, and the missing entries follow.")),
+             .isAside = true,
+             .brief = brief});
 }
 
 namespace {

@@ -15,6 +15,8 @@ struct LeadIn {
     bool isAside = false;
     /// Whether it stays true through all that happens before its step.
     bool isLasting = false;
+    /// What is left of an aside if time is short; may be empty.
+    std::string brief{};
 };
 /// In the order of their moments.
 using LeadIns = std::vector<LeadIn>;

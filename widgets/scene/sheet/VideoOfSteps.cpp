@@ -24,8 +24,12 @@ constexpr double kLastStill = 3;
 /// fast.
 constexpr double kLongStill = 1.5;
 constexpr double kCrawlingMessages = kSlowMessages / 3;
-/// Steps are shortened rather than giving each less than this for its messages.
+/// Details and routine steps go rather than giving each text less than this for its messages. For all else, messages
+/// hurry up to the second limit.
 constexpr double kBriefMove = 2.2;
+constexpr double kHastyMove = 1.4;
+/// The cuts of this round and later ones take away more than details and routine.
+constexpr int kFirstDeepRound = 3;
 /// Slow messages leave time to read on, so this share of their time counts as reading time.
 constexpr double kUsualOverlap = 0.5;
 /// With more elections than this, there is no time to watch each.
@@ -59,7 +63,7 @@ int roundOf(Cut cut, const ScriptStep& step) {
         return parts.isRoutine ? 2 : 3;
     case Cut::way:
         // A command's way to its commit looks the same each time.
-        return parts.sending.empty() ? 6 : parts.isRoutine ? 2 : 4;
+        return parts.sending.empty() ? 6 : parts.isRoutine ? 3 : 4;
     case Cut::step:
         break;
     }
@@ -193,7 +197,10 @@ private:
         step.text.before.clear();
         bool isShown = false;
         for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
-            if (each.isAside && step.has(Cut::aside) && !beats_.empty()) {
+            if (!each.brief.empty() && step.has(Cut::aside) && !beats_.empty()) {
+                const bool goesOn = beats_.back().text.main == each.brief;
+                beats_.push_back({each.events, {each.brief}, ends_.at(each.events), goesOn});
+            } else if (each.isAside && step.has(Cut::aside) && !beats_.empty()) {
                 beats_.back().until = std::min(beats_.back().until, each.events - 1);
             } else if (step.isReworded && each.text != step.parts.sending && each.text != step.parts.stepDown) {
                 // The author's words may only be true in the end.
@@ -288,9 +295,10 @@ private:
         setMoves(beats_, plan_, kSlowMessages, most);
         setStills(1);
     }
-    bool fits() {
+    /// Whether the video is short enough to do without a cut of this round.
+    bool fits(int round) {
         arrange();
-        hurry(kBriefMove);
+        hurry(round < kFirstDeepRound ? kBriefMove : kHastyMove);
         return lengthOf(beats_, plan_) <= plan_.longest;
     }
 
@@ -309,7 +317,8 @@ private:
         std::stable_sort(all.begin(), all.end(),
                          [](const Possible& a, const Possible& b) { return a.order < b.order; });
         std::size_t made = 0;
-        for (; made < all.size() && !fits() && (told_.size() > 1 || all[made].cut != Cut::step); ++made)
+        for (; made < all.size() && !fits(all[made].order.first) && (told_.size() > 1 || all[made].cut != Cut::step);
+             ++made)
             all[made].step->cuts.insert(all[made].cut);
         // A step can need one that was cut after it.
         for (bool hasGap = false; made-- > 0;) {
@@ -317,7 +326,7 @@ private:
             if (cut == Cut::step ? hasGap : step->has(Cut::step))
                 continue;
             step->cuts.erase(cut);
-            if (!fits())
+            if (!fits(order.first))
                 step->cuts.insert(cut);
             hasGap = hasGap || step->has(Cut::step);
         }
@@ -352,7 +361,7 @@ private:
         if (plan_.speed)
             return;
         if (const double length = lengthOf(beats_, plan_); length > plan_.longest)
-            reachLength(beats_, plan_, plan_.longest, {kBriefMove, kLongestMove}, [this](double most) { hurry(most); });
+            reachLength(beats_, plan_, plan_.longest, {kHastyMove, kLongestMove}, [this](double most) { hurry(most); });
         else if (length < plan_.shortest)
             reachLength(beats_, plan_, plan_.shortest, {1, 1 + plan_.shortest - length},
                         [this](double times) { setStills(kUsualOverlap, times); });

@@ -368,14 +368,14 @@ private:
 
     Layer messages() const {
         Sketch sketch = this->sketch();
+        // In a video, nobody can ask why a message vanishes or stands still.
+        const bool isVideo = frame_.options.isRecording && !facts_.hasArrows;
         for (const LossFact& loss : facts_.losses)
             drawLoss(sketch, loss);
         for (const DrawnMessage& drawn : drawn_) {
             sketch.show(messageId(drawn.fact->id));
             MessagePose pose = drawn.pose;
-            // In a video, nobody can ask why a message vanishes or stands still.
-            const bool isInVideo = frame_.options.isRecording && !facts_.hasArrows && !drawn.fact->isClients;
-            const bool travels = isInVideo && drawn.fact->queued == 0;
+            const bool travels = isVideo && !drawn.fact->isClients && drawn.fact->queued == 0;
             if (travels && layout_.rows && drawn.count == 1 && (drawn.fact->isLost || isWayBroken(*drawn.fact, facts_)))
                 pose.center = placeBeforeLoss(drawn, facts_, layout_);
             drawMessage(sketch, *drawn.fact, pose);
@@ -384,13 +384,13 @@ private:
                 drawCross(sketch, placeOfLoss(*drawn.fact, facts_, layout_));
             if (drawn.count > 1)
                 drawBeside(sketch, drawn, "×" + std::to_string(drawn.count));
-            else if (isInVideo && !travels)
-                //: Beside a message for a server that is paused
-                drawBeside(sketch, drawn, canvas_.words.say(QT_TRANSLATE_NOOP("text", "waits")));
         }
         for (const DrawnMessage& drawn : drawn_) {
             const Id id = messageId(drawn.fact->id);
             sketch.show(id);
+            if (isVideo && drawn.fact->queued > 0 && drawn.count == 1)
+                //: Beside a message for a server that is paused
+                drawBeside(sketch, drawn, canvas_.words.say(QT_TRANSLATE_NOOP("text", "waits")));
             if (frame_.options.pointsAt(id))
                 sketch.disc(drawn.pose.center, drawn.reach + 4, {}, marker(6));
             const bool selected = frame_.selected == id;
