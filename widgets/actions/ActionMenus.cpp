@@ -48,14 +48,13 @@ QAction* ActionMenus::add(QMenu& menu, const QString& text, const raft::Action& 
     return addEntry(menu, text, impossible.isEmpty() ? whyIdle : impossible, [this, action] { session_.act(action); });
 }
 
-void ActionMenus::addWithOption(QMenu& menu, const QString& text, const raft::Action& action,
-                                const raft::Action& switchingOn) {
+QAction* ActionMenus::addWithOption(QMenu& menu, const QString& text, const raft::Action& action,
+                                    const raft::Action& switchingOn) {
     raft::Cluster tried = session_.cluster();
     if (tried.hasGuests() || tried.check(action) || !session_.whyNot(switchingOn).isEmpty() ||
         !tried.act(switchingOn) || !tried.check(action))
-        add(menu, text, action);
-    else
-        menu.addAction(text, this, [this, action, switchingOn] { session_.actAll({switchingOn, action}); });
+        return add(menu, text, action);
+    return menu.addAction(text, this, [this, action, switchingOn] { session_.actAll({switchingOn, action}); });
 }
 
 void ActionMenus::addChoice(QMenu& menu, const QString& text, const raft::Action& action, bool isMade) {
@@ -303,8 +302,13 @@ void ActionMenus::fillPriority(QMenu& menu, raft::ServerId server) {
     const std::uint32_t now = host ? host->server.priority() : 0;
     std::set<std::uint32_t> priorities{0, 1, 2, 3, 5, 10};
     priorities.insert(now);
+    raft::action::SetOptions withPriorities{};
+    withPriorities.electionPriority = true;
     for (const std::uint32_t priority : priorities) {
-        addChoice(menu, QLocale().toString(priority), raft::action::SetPriority{server, priority}, priority == now);
+        QAction* entry = addWithOption(menu, QLocale().toString(priority), raft::action::SetPriority{server, priority},
+                                       withPriorities);
+        entry->setCheckable(true);
+        entry->setChecked(priority == now);
     }
 }
 

@@ -93,7 +93,8 @@ private:
     QAction* add(QMenu& menu, const QString& text, const raft::Action& action, const QString& whyIdle = {});
     /// Like `add`, with a check mark if the action's result is already in place.
     /// For an action that needs an option with no other effect. If that is off, the entry switches it on.
-    void addWithOption(QMenu& menu, const QString& text, const raft::Action& action, const raft::Action& switchingOn);
+    QAction* addWithOption(QMenu& menu, const QString& text, const raft::Action& action,
+                           const raft::Action& switchingOn);
     void addChoice(QMenu& menu, const QString& text, const raft::Action& action, bool isMade);
 
     Session& session_;

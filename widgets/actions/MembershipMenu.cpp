@@ -110,8 +110,13 @@ void ActionMenus::fillMethods(QMenu& menu) {
     const raft::Options& options = session_.cluster().options();
     auto* methods = new QActionGroup(&menu);
     const auto addMethod = [&](const QString& text, bool joint, bool isOn, bool isUsed) {
-        const QString why = isOn ? QString() : tr("This option is off; switch it on under Timing and options");
-        QAction* entry = addEntry(menu, text, why, [this, joint] { setChangesJointly(joint); });
+        raft::action::SetOptions switchingOn{};
+        (joint ? switchingOn.jointConsensus : switchingOn.singleServerChanges) = true;
+        QAction* entry =
+            addEntry(menu, text, isOn ? QString() : session_.whyNot(switchingOn), [this, joint, isOn, switchingOn] {
+                if (isOn || session_.act(switchingOn))
+                    setChangesJointly(joint);
+            });
         methods->addAction(entry);
         entry->setCheckable(true);
         entry->setChecked(isUsed);

@@ -230,19 +230,10 @@ TEST_F(ProtocolTest, APriorityBeingTypedSurvivesPlaybackButNotDeselection) {
         EXPECT_EQ(session().timeline().history().actions()[i].action, raft::Action(raft::action::SetPriority{2, 7}));
 }
 
-TEST_F(ProtocolTest, WithoutTheOptionNoPriorityCanBeSetAndTheMenuSaysWhy) {
+TEST_F(ProtocolTest, WithoutTheOptionTheFieldsHaveNoPriority) {
     key(Qt::Key_3, Qt::ControlModifier);
     click(scene::serverId(2));
     EXPECT_FALSE(find<QSpinBox>("priority")->isVisibleTo(find<QWidget>("inspector")));
-
-    const QMenu* menu = menuOf(scene::serverId(2));
-
-    ASSERT_NE(menu, nullptr);
-    const QAction* entry = entryAt(*menu, {"Leadership", "Priority in elections", "5"});
-    ASSERT_NE(entry, nullptr);
-    EXPECT_FALSE(entry->isEnabled());
-    EXPECT_TRUE(entry->toolTip().contains(QLatin1String("this option is off; switch it on under")))
-        << entry->toolTip().toStdString();
 }
 
 TEST_F(ProtocolTest, LeasesBringTheOptionsThatTheyNeedAndGoWithThem) {
@@ -368,6 +359,16 @@ TEST_F(ProtocolTest, AHandoverAndASnapshotSwitchOnWhatTheyNeed) {
     EXPECT_EQ(cluster().leader(), other);
     EXPECT_EQ(host(other).server.state().persistent.snapshotIndex(), 1U);
     EXPECT_EQ(cluster().options().snapshots.everyEntries, 0U) << "no server takes one by itself";
+}
+
+TEST_F(ProtocolTest, APriorityAndAMethodOfChangeSwitchOnWhatTheyNeed) {
+    electLeader();
+
+    chooseFromStage(scene::serverId(1), {"Leadership", "Priority in elections", "10"});
+    chooseFromBar("Cluster", {"Membership", "Membership changes", "one at a time (dissertation 4.1)"});
+
+    EXPECT_EQ(host(1).server.priority(), 10U);
+    EXPECT_TRUE(cluster().options().singleServerChanges);
 }
 
 TEST_F(ProtocolTest, ADiskIsSlowedRepairedFilledAndLostByMenuAsFieldsShow) {
