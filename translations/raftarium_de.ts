@@ -7081,10 +7081,6 @@ Szenario: %3
         <translation>Server kommen und gehen</translation>
     </message>
     <message>
-        <source>This option is off; switch it on under Timing and options</source>
-        <translation>Diese Option ist aus; schalte sie unter „Zeiten und Optionen“ ein</translation>
-    </message>
-    <message>
         <source>by joint consensus (§6)</source>
         <translation>per Joint Consensus (§6)</translation>
     </message>
@@ -29100,10 +29096,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 ist nicht Leader und lehnt ab.</translation>
     </message>
     <message>
-        <source>%1 does not lead, and sends the client to %2.</source>
-        <translation>%1 ist nicht Leader und schickt den Client zu %2.</translation>
-    </message>
-    <message>
         <source>%1 cannot answer, because no majority confirms that it still leads.</source>
         <translation>%1 kann nicht antworten, weil keine Mehrheit bestätigt, dass er noch Leader ist.</translation>
     </message>
@@ -31764,6 +31756,42 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%2 sends its entries to %1.</source>
         <translation>%2 sendet seine Einträge an %1.</translation>
+    </message>
+    <message>
+        <source>%1 uses the new voters %2 at once, so a majority is now %3 of %4.</source>
+        <translation>%1 rechnet sofort mit den neuen Wählern %2, also sind jetzt %3 von %4 eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>The network changes, and joins %1 on one side.</source>
+        <translation>Das Netz ändert sich und vereint %1 auf einer Seite.</translation>
+    </message>
+    <message>
+        <source>%1 does not lead, so it refuses, and sends the client to %2.</source>
+        <translation>%1 ist nicht Leader, lehnt also ab und schickt den Client zu %2.</translation>
+    </message>
+    <message>
+        <source>%1 have not heard of term %2, and still act as leaders.</source>
+        <translation>%1 haben von Term %2 nichts erfahren und handeln weiter als Leader.</translation>
+    </message>
+    <message>
+        <source>%1 hear of a higher term, and step down.</source>
+        <translation>%1 erfahren von einem höheren Term und treten zurück.</translation>
+    </message>
+    <message>
+        <source>%1 keeps %2, since the leader has nothing else in its place.</source>
+        <translation>%1 behält %2, weil der Leader an dieser Stelle nichts anderes hat.</translation>
+    </message>
+    <message>
+        <source>%1 still acts as leader.</source>
+        <translation>%1 handelt weiter als Leader.</translation>
+    </message>
+    <message>
+        <source>%1 still act as leaders.</source>
+        <translation>%1 handeln weiter als Leader.</translation>
+    </message>
+    <message>
+        <source>Priorities in elections</source>
+        <translation>Prioritäten bei Wahlen</translation>
     </message>
 </context>
 </TS>

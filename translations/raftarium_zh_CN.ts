@@ -7160,10 +7160,6 @@ Scenario: %3
         <translation>成员变更</translation>
     </message>
     <message>
-        <source>This option is off; switch it on under Timing and options</source>
-        <translation>此选项已关闭；请在“时间参数与选项”中开启</translation>
-    </message>
-    <message>
         <source>by joint consensus (§6)</source>
         <translation>通过联合共识（§6）</translation>
     </message>
@@ -29068,10 +29064,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 不是领导者，所以拒绝了。</translation>
     </message>
     <message>
-        <source>%1 does not lead, and sends the client to %2.</source>
-        <translation>%1 不是领导者，让客户端去找 %2。</translation>
-    </message>
-    <message>
         <source>%1 cannot answer, because no majority confirms that it still leads.</source>
         <translation>%1 无法回答，因为没有多数派确认它仍是领导者。</translation>
     </message>
@@ -31732,6 +31724,42 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%2 sends its entries to %1.</source>
         <translation>%2 把自己的条目发给 %1。</translation>
+    </message>
+    <message>
+        <source>%1 uses the new voters %2 at once, so a majority is now %3 of %4.</source>
+        <translation>%1 立即采用新的投票成员 %2，所以多数派现在是 %4 个中的 %3 个。</translation>
+    </message>
+    <message>
+        <source>The network changes, and joins %1 on one side.</source>
+        <translation>网络发生变化，%1 现在连成一边。</translation>
+    </message>
+    <message>
+        <source>%1 does not lead, so it refuses, and sends the client to %2.</source>
+        <translation>%1 不是领导者，所以拒绝，并让客户端去找 %2。</translation>
+    </message>
+    <message>
+        <source>%1 have not heard of term %2, and still act as leaders.</source>
+        <translation>%1 还不知道任期 %2，仍都以领导者身份行事。</translation>
+    </message>
+    <message>
+        <source>%1 hear of a higher term, and step down.</source>
+        <translation>%1 得知更高的任期，于是都退位。</translation>
+    </message>
+    <message>
+        <source>%1 keeps %2, since the leader has nothing else in its place.</source>
+        <translation>%1 保留 %2，因为领导者在该位置没有别的条目。</translation>
+    </message>
+    <message>
+        <source>%1 still acts as leader.</source>
+        <translation>%1 仍以领导者身份行事。</translation>
+    </message>
+    <message>
+        <source>%1 still act as leaders.</source>
+        <translation>%1 仍都以领导者身份行事。</translation>
+    </message>
+    <message>
+        <source>Priorities in elections</source>
+        <translation>选举中的优先级</translation>
     </message>
 </context>
 </TS>

@@ -6,6 +6,7 @@
 #include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/Followers.h"
+#include "raftcore/story/Standing.h"
 
 #include <algorithm>
 
@@ -125,6 +126,7 @@ private:
                   commandNamesBeside(step.commands, inPlacesOf(step.commands, cluster_.server(id).persistent.log))}});
         else if (telling_.isSound && action_.is<action::Restart>())
             addSentences(step.text, kKeptOnDisk);
+        addSentences(step.text, unopposedText(cluster_, id));
         // That is why its term is about to jump. A pre-vote names a term that has not begun.
         const auto hasWaited = [this, id](const InFlight& each) {
             return each.arrived && each.message->to == id && each.message->kind() != MessageKind::preVote &&
@@ -181,9 +183,9 @@ private:
                            QT_TRANSLATE_NOOP("text", "The disk of %1 is full, so it can store no more entries."),
                            kLosesDisk}[static_cast<std::size_t>(disk->state)]);
         const auto* priority = action_.as<action::SetPriority>();
-        return priority && mention({QT_TRANSLATE_NOOP("text", "%1 gets the priority %2 in elections."),
-                                    {nameOf(priority->server), number(priority->priority)}},
-                                   {priority->server});
+        return priority && say({QT_TRANSLATE_NOOP("text", "%1 gets the priority %2 in elections."),
+                                {nameOf(priority->server), number(priority->priority)}},
+                               {priority->server});
     }
 
     [[nodiscard]] bool tellPartition(const action::Partition& partition) const {
@@ -212,8 +214,7 @@ private:
         groups.reserve(sides.size());
         for (const ServerSet& side : sides)
             groups.push_back("(" + serverNames(side, cluster_) + ")");
-        return say({QT_TRANSLATE_NOOP("text", "The network splits into the groups %1."), {enumerated(groups)}},
-                   serversWith(0, cluster_.servers()));
+        return say({kSplitsIntoGroups, {enumerated(groups)}}, serversWith(0, cluster_.servers()));
     }
 
     [[nodiscard]] bool tellBlockade(const Blockade& blockade) const {

@@ -61,8 +61,10 @@ void Elections::observe(const Telling& telling) {
     const bool isNew = role != now.role || state.persistent.currentTerm != now.term;
     if (isNew) {
         const Seen before = std::exchange(now, {role, state.persistent.currentTerm});
-        if (before.role == Role::leader && role != Role::leader && !telling.host->stopped)
+        if (before.role == Role::leader && role != Role::leader && !telling.host->stopped) {
             tellStepDown(telling, before.term);
+            addSentences(telling.steps.back().text, unopposedText(telling.cluster, state.id));
+        }
         if (StoryStep* crash = telling.actionStep(); crash && before.role == Role::candidate && telling.host->stopped &&
                                                      !hopeless_.contains(state.id) && before.term > won_)
             crash->text.next.insert(crash->text.next.begin(), {kWasCandidate, {telling.name()}});
@@ -333,15 +335,21 @@ void Elections::win(const Telling& telling, const Seen& before) {
                                 ? kFirstByClock
                                 : QT_TRANSLATE_NOOP("text", "The fast clock of %1 has shortened its timeout."),
                             {telling.name()}});
+    ServerSet unaware;
     for (const Host& other : telling.cluster.hosts()) {
         // A log can lack the line in which the old leader steps down.
         const bool isKnown = !other.isGuest() || telling.cluster.isLive();
-        if (leads(other) && isKnown && other.server.state().persistent.currentTerm < term)
-            addSentences(text,
-                         {other.paused ? QT_TRANSLATE_NOOP("text", "%1 is paused, and still believes that it leads.")
-                                       : kStillActsAsLeader,
-                          {telling.cluster.nameOf(other.id()), number(term)}});
+        if (!leads(other) || !isKnown || other.server.state().persistent.currentTerm >= term)
+            continue;
+        if (other.paused)
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 is paused, and still believes that it leads."),
+                                {telling.cluster.nameOf(other.id())}});
+        else
+            unaware.insert(other.id());
     }
+    if (!unaware.empty())
+        addSentences(text, counted(unaware.size(), kStillActsAsLeader, kStillActAsLeaders,
+                                   {serverNames(unaware, telling.cluster), number(term)}));
     if (term == term_ && knowsAttempts_ && attempts_ > 1)
         addSentences(text, attempts_ == 2 ? Text(wasSplit_ ? kSplitBefore : kNoWinnerBefore, {number(termBefore_)})
                                           : Text(kNoWinnersBefore, {number(attempts_ - 1)}));

@@ -133,15 +133,23 @@ Steps withCutsAsOne(const Steps& steps, const Cluster& names, const IsPinned& is
     });
 }
 
-/// To move a partition, people heal the network and split it again at the same moment.
+bool isPartition(const StoryStep& step) {
+    const Text& text = step.text;
+    return text.source == kCutsOff || text.source == kNowCutsOff || text.source == kSplitsIntoGroups ||
+           text.source == kJoinsSides;
+}
+
+/// To move a partition, people heal the network and split it again at the same moment. For three sides, they split it
+/// twice.
 Steps withMovedPartitions(const Steps& steps, const IsPinned& isPinned) {
     const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
-        return run.back().text.source == kHeals && !isPinned(run.back().event) && next.text.source == kCutsOff &&
-               next.time == run.back().time;
+        return (run.back().text.source == kHeals || isPartition(run.back())) && !isPinned(run.back().event) &&
+               isPartition(next) && next.time == run.back().time;
     };
     return mergedRuns(steps, continues, [](StepRun run) {
         StoryStep moved = run.back();
-        moved.text.source = kNowCutsOff;
+        if (moved.text.source == kCutsOff)
+            moved.text.source = kNowCutsOff;
         return moved;
     });
 }

@@ -164,7 +164,7 @@ static Text textOfVictories(std::span<const Steps::const_iterator> victories) {
         addSentences(text, shortestTextOf(*each));
     // The picture shows the second crown.
     for (const Text& each : victories.back()->text.next) {
-        if (each.source == kStillActsAsLeader)
+        if (namesOldLeaders(each))
             addSentences(text, each);
     }
     return text;

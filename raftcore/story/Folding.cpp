@@ -190,6 +190,13 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
             std::tie(all.event, all.time) = std::tie(step.event, step.time);
     }
     all.kind = all.kind == Kind::detail && !parts.empty() ? parts.back().kind : all.kind;
+    ServerSet deposed;
+    for (const StoryStep& step : parts)
+        deposed.insert(step.servers.front());
+    // The first may have heard of another term than the one in the picture.
+    if (deposed.size() > 1 && std::all_of(parts.begin(), parts.end(),
+                                          [](const StoryStep& each) { return each.text.source == kHearsOfTermFrom; }))
+        parts = {{.text = {kHearOfHigherTerm, {serverNames(deposed, names)}}}};
     for (const StoryStep& step : parts)
         addSentences(all.text, step.text);
     for (const StoryStep& step : run) {

@@ -266,6 +266,10 @@ void Followers::checkCaughtUp(const Telling& telling) {
     if (repair.hasSnapshot && !repair.getsSnapshot)
         addSentences(text, {QT_TRANSLATE_NOOP("text", "Some missing entries were no longer in the log of %1."),
                             {telling.cluster.nameOf(leader)}});
+    // Its copy looks like the one that the leader is waiting for.
+    if (isPredictable(telling.cluster) && !reachesMajority(telling.cluster, leader, MessageKind::appendEntries) &&
+        telling.cluster.server(leader).configuration.learners.contains(telling.host->id()))
+        addSentences(text, {kLearnerDoesNotCount, {telling.name()}});
     if (!repair.gaveUp.empty())
         addSentences(text, {kGaveUp, {telling.name(), commandNamesBeside(repair.gaveUp, got)}});
     telling.tell(StoryKind::caughtUp, std::move(text), {telling.host->id()}, got);

@@ -141,6 +141,9 @@ void Members::tellAppended(const Telling& telling, const Configuration& next) {
             addSentences(text, {kLeadsWithoutVote, {telling.name()}});
         else if (isInForce)
             addSentences(text, QT_TRANSLATE_NOOP("text", "From now on, only the new voters count."));
+    } else if (next.voters != committed_.voters && isInForce && isPredictable(cluster) && next.voters.size() > 1) {
+        text = {kCountsAtOnce, {telling.name(), voters, number(next.votesNeeded()), number(next.voters.size())}};
+        counted_ = next.voters;
     } else if (next.voters != committed_.voters) {
         text = {QT_TRANSLATE_NOOP("text", "%1 begins to change the voters to %2."), {telling.name(), voters}};
     } else if (!learners.empty() && add && add->voting) {
@@ -186,7 +189,7 @@ void Members::followCommits(const Telling& telling) {
                          counted(gone.size(), QT_TRANSLATE_NOOP("text", "%1 is removed."),
                                  QT_TRANSLATE_NOOP("text", "%1 are removed."), {serverNames(gone, telling.cluster)}));
         if (const std::size_t earlier = (before.outgoing.empty() ? before.voters : before.outgoing).size();
-            earlier != next->voters.size() && next->voters.size() > 1)
+            earlier != next->voters.size() && next->voters.size() > 1 && std::exchange(counted_, {}) != next->voters)
             addSentences(text, {kMajorityIsNow, {number(next->votesNeeded()), number(next->voters.size())}});
         telling.tell(StoryKind::configuration, std::move(text), serversWith(0, next->voters));
     }

@@ -23,6 +23,8 @@ inline constexpr const char* kJoinAsLearners =
 inline constexpr const char* kEndsJoint =
     QT_TRANSLATE_NOOP("text", "Both majorities hold the joint configuration, so %1 appends the new one.");
 
+inline constexpr const char* kCountsAtOnce =
+    QT_TRANSLATE_NOOP("text", "%1 uses the new voters %2 at once, so a majority is now %3 of %4.");
 inline constexpr const char* kChangeCommitted =
     QT_TRANSLATE_NOOP("text", "The change is committed: %1 are the voters.");
 
@@ -45,6 +47,8 @@ private:
     Configuration committed_;
     Index searched_ = 0;
     ServerSet removed_;
+    /// The voters of a change that is not committed yet, if their majority has been told.
+    ServerSet counted_;
     bool isRollbackTold_ = false;
 };
 

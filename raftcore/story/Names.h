@@ -28,6 +28,8 @@ inline constexpr const char* kCutsOff = QT_TRANSLATE_NOOP("text", "The network s
 inline constexpr const char* kGivesUpTransfer =
     QT_TRANSLATE_NOOP("text", "%1 gives up the transfer, and goes on leading.");
 inline constexpr const char* kNowCutsOff = QT_TRANSLATE_NOOP("text", "The network changes, and now cuts off %1.");
+inline constexpr const char* kSplitsIntoGroups = QT_TRANSLATE_NOOP("text", "The network splits into the groups %1.");
+inline constexpr const char* kJoinsSides = QT_TRANSLATE_NOOP("text", "The network changes, and joins %1 on one side.");
 inline constexpr const char* kHeals = QT_TRANSLATE_NOOP("text", "The network heals.");
 inline constexpr const char* kLastMessage =
     QT_TRANSLATE_NOOP("text", "%1 gets %3 from a message that %2 sent before its crash.");
@@ -73,7 +75,8 @@ inline constexpr const char* kGoesOnLong = QT_TRANSLATE_NOOP("text", "So it goes
 inline constexpr const char* kCatchesUp = QT_TRANSLATE_NOOP("text", "%1 catches up: it gets %2.");
 inline constexpr const char* kNoLongerHears =
     QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader, but reaches enough others for an election.");
-inline constexpr const char* kRedirects = QT_TRANSLATE_NOOP("text", "%1 does not lead, and sends the client to %2.");
+inline constexpr const char* kRedirects =
+    QT_TRANSLATE_NOOP("text", "%1 does not lead, so it refuses, and sends the client to %2.");
 inline constexpr const char* kFirstByClock =
     QT_TRANSLATE_NOOP("text", "With its fast clock, %1 was the first to time out.");
 inline constexpr const char* kTimersAligned =
@@ -97,6 +100,9 @@ inline constexpr const char* kLosesQuorum =
     QT_TRANSLATE_NOOP("text", "%1 has not heard from a majority for too long, and steps down.");
 inline constexpr const char* kStillActsAsLeader =
     QT_TRANSLATE_NOOP("text", "%1 has not heard of term %2, and still acts as leader.");
+inline constexpr const char* kStillActAsLeaders =
+    QT_TRANSLATE_NOOP("text", "%1 have not heard of term %2, and still act as leaders.");
+inline constexpr const char* kHearOfHigherTerm = QT_TRANSLATE_NOOP("text", "%1 hear of a higher term, and step down.");
 inline constexpr const char* kAsksThoughRemoved =
     QT_TRANSLATE_NOOP("text", "%1 does not know that it was removed, and asks for votes.");
 inline constexpr const char* kHasVoted =
@@ -149,6 +155,10 @@ inline constexpr const char* kBeginsJointInShort = QT_TRANSLATE_NOOP("text", "%1
 inline bool says(const Text& text, const char* sentence) {
     return text.source == sentence || std::any_of(text.next.begin(), text.next.end(),
                                                   [sentence](const Text& each) { return says(each, sentence); });
+}
+
+inline bool namesOldLeaders(const Text& sentence) {
+    return sentence.source == kStillActsAsLeader || sentence.source == kStillActAsLeaders;
 }
 
 /// "a, b and c".

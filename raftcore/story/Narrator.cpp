@@ -47,6 +47,7 @@ Narrator::Narrator(const Cluster& start)
     , members_(start)
     , prospect_(prospectOf(start))
     , isReplaceable_(prospect_ == Prospect::leaderLacksMajority && explaining::mayElect(start))
+    , sides_(sidesOf(start.network(), start.servers()))
     , first_(start.eventCount()) {}
 
 bool Narrator::hasViolation(const Safety& safety) const {
@@ -272,6 +273,24 @@ static Text lastingTroubleText(const Cluster& cluster, Prospect prospect, bool i
     return isStuck ? prospectText(cluster, prospect, prospect) : Text();
 }
 
+/// If the actions of this moment have done nothing but join some sides into one: its servers.
+ServerSet Narrator::followSides(const Telling& telling) {
+    if ((telling.event.record.marks & (mark::kCut | mark::kHeal)) == 0)
+        return {};
+    if (std::exchange(changedAt_, telling.event.record.time) != telling.event.record.time)
+        sidesBefore_ = sides_;
+    sides_ = sidesOf(telling.cluster.network(), telling.cluster.servers());
+    const auto isNew = [this](const auto& side) {
+        return std::count(sidesBefore_.begin(), sidesBefore_.end(), side) == 0;
+    };
+    ServerSet joined;
+    if (sides_.size() >= sidesBefore_.size() || std::count_if(sides_.begin(), sides_.end(), isNew) != 1)
+        return joined;
+    for (const ServerId id : *std::find_if(sides_.begin(), sides_.end(), isNew))
+        joined.insert(id);
+    return joined;
+}
+
 void Narrator::observeAction(const Telling& telling) {
     tellAction(telling);
     StoryStep* step = telling.actionStep();
@@ -279,9 +298,12 @@ void Narrator::observeAction(const Telling& telling) {
     const bool isFault = (marks & (mark::kStop | mark::kCut)) != 0;
     const bool wasDivided = std::exchange(isDivided_, telling.event.action->is<action::Partition>() ||
                                                           (isDivided_ && telling.cluster.network().hasCuts()));
+    const ServerSet joined = followSides(telling);
     if (!step)
         return;
-    if (step->text.source == kCutsOff && wasDivided)
+    if (!joined.empty() && telling.event.action->is<action::Partition>())
+        step->text = {kJoinsSides, {serverNames(joined, telling.cluster)}};
+    else if (step->text.source == kCutsOff && wasDivided)
         step->text.source = kNowCutsOff;
     if (isFault || (marks & (mark::kStart | mark::kHeal)) != 0)
         elections_.forgetFailures();
@@ -307,6 +329,9 @@ void Narrator::observeAction(const Telling& telling) {
         if (prospect_ == Prospect::electionImpossible && now == Prospect::electionPossible)
             addSentences(step->text, raisedTermText(telling.cluster, elections_.lastWonTerm()));
         addSentences(step->text, prospectText(telling.cluster, now, prospect_));
+        if (step->text.source == kJoinsSides && now == Prospect::leaderLacksMajority &&
+            explaining::mayElect(telling.cluster))
+            addSentences(step->text, kCanElectAgain);
         addSentences(step->text, isFault ? Text() : backInTimeText(telling, now));
         addSentences(step->text, uncountedText(telling.cluster));
         if (const ServerSet removed = members_.removedButRunning(telling.cluster);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/check/Safety.h"
+#include "raftcore/simulation/Parting.h"
 #include "raftcore/story/Clients.h"
 #include "raftcore/story/Commands.h"
 #include "raftcore/story/Details.h"
@@ -29,6 +30,7 @@ public:
 
 private:
     void observeAction(const story::Telling& telling);
+    [[nodiscard]] ServerSet followSides(const story::Telling& telling);
     void tellMistakes(const story::Telling& telling);
     [[nodiscard]] bool hasViolation(const Safety& safety) const;
     void tellViolations(const story::Telling& telling, const Safety& safety);
@@ -48,6 +50,11 @@ private:
     bool isReplaceable_;
     /// Whether links of a partition are still cut.
     bool isDivided_ = false;
+    /// The sides of the network, those before the moment of their last change, and that moment. People change several
+    /// links while the clock stands still.
+    Sides sides_;
+    Sides sidesBefore_;
+    Time changedAt_ = kNever;
     std::vector<Defect> mistakes_;
     /// The number of events before it began, how many violations it has dealt with, and their properties.
     EventIndex first_;

@@ -62,6 +62,8 @@ static int importanceOf(const StoryStep& step) {
     // Such a rule is at work only because somebody has set it up.
     if (step.kind == Kind::detail && step.text.source != kOldLeaderRefused)
         return importanceOf(Kind::read);
+    if (step.kind == Kind::caughtUp && says(step.text, kLearnerDoesNotCount))
+        return importanceOf(Kind::stuck);
     // A commit with more to say ends what an earlier step has left open.
     if (step.kind == Kind::committed && !step.text.next.empty())
         return importanceOf(Kind::stuck);

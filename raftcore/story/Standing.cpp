@@ -135,6 +135,20 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
              number(voters.size())}};
 }
 
+Text unopposedText(const Cluster& cluster, ServerId follower) {
+    const ServerId leader = knownLeader(cluster);
+    if (leader == 0 || leader == follower || !isPredictable(cluster))
+        return {};
+    const Log& leading = cluster.server(leader).persistent.log;
+    const Log& log = cluster.server(follower).persistent.log;
+    const Index next = leading.lastIndex() + 1;
+    if (!log.has(next) || !log.at(next).command() || log.termAt(next - 1) != leading.lastTerm() ||
+        log.lastTerm() >= cluster.server(leader).persistent.currentTerm)
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "%1 keeps %2, since the leader has nothing else in its place."),
+            {cluster.nameOf(follower), commandNames({{next, log.at(next)}})}};
+}
+
 Text changeOfMajority(const Cluster& before, const Cluster& after) {
     const Prospect earlier = prospectOf(before);
     const Prospect now = prospectOf(after);

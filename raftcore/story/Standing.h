@@ -39,6 +39,9 @@ Prospect prospectOf(const Cluster& cluster);
 /// A sentence for each but `unknown`. `before` is the prospect before the last action.
 Text prospectText(const Cluster& cluster, Prospect now, Prospect before);
 
+/// Why a follower keeps a command that its leader does not have. Empty unless its log goes on beyond the leader's.
+Text unopposedText(const Cluster& cluster, ServerId follower);
+
 /// In very few words, that a majority has been lost or has come back between two moments. Empty if neither is so.
 Text changeOfMajority(const Cluster& before, const Cluster& after);
 

@@ -123,7 +123,7 @@ Text majorityOf(const StoryStep& step, const Cluster& then) {
 Text stepDownOf(const StoryStep& step) {
     const bool beginsSo = step.text.source == kHearsOfTerm || step.text.source == kHearsOfTermFrom ||
                           step.text.source == kHearsOfTermLate || step.text.source == kHearsOfHigherTerm ||
-                          step.text.source == kLosesQuorum;
+                          step.text.source == kHearOfHigherTerm || step.text.source == kLosesQuorum;
     return beginsSo && !step.text.next.empty() ? firstSentenceOf(step.text) : Text();
 }
 
@@ -141,8 +141,8 @@ static Text shortRefusalOf(const StoryStep& step) {
 Text shortestTextOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
     // A leader that has removed itself steps down with the commit.
-    if (step.kind == Kind::lost || says(step.text, kAppendsDuplicate) || says(step.text, kExecutedAgain) ||
-        text.source == kAsksThroughLog || text.source == kLosesQuorum ||
+    if (step.kind == Kind::lost || says(step.text, kCountsAtOnce) || says(step.text, kAppendsDuplicate) ||
+        says(step.text, kExecutedAgain) || text.source == kAsksThroughLog || text.source == kLosesQuorum ||
         (text.source == kChangeCommitted && says(step.text, kIsNoVoter)) || text.source == kGoesOn ||
         text.source == kGoesOnLong || std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
         return briefTextOf(step);
@@ -184,9 +184,21 @@ Text shortestTextOf(const StoryStep& step) {
     for (const Text& each : step.text.next) {
         if (each.source == kLearnerDoesNotCount || each.source == kLearnersDoNotCount || each.source == kBackInTime ||
             each.source == kIsStillCutOff || each.source == kFirstLearner || each.source == kFirstLearners ||
-            each.source == kBeginsJointInShort)
+            each.source == kBeginsJointInShort || each.source == kHasNoAnswer)
             addSentences(text, each);
     }
+    return text;
+}
+
+Text withShortestReason(Text text, const StoryStep& step, const Cluster& before, const Cluster& after) {
+    if (step.kind == Kind::action && text.next.empty())
+        addSentences(text, changeOfMajority(before, after));
+    const auto old = std::find_if(step.text.next.begin(), step.text.next.end(), namesOldLeaders);
+    if (old != step.text.next.end() && !text.empty() &&
+        std::none_of(text.next.begin(), text.next.end(), namesOldLeaders))
+        addSentences(text, {old->source == kStillActsAsLeader ? QT_TRANSLATE_NOOP("text", "%1 still acts as leader.")
+                                                              : QT_TRANSLATE_NOOP("text", "%1 still act as leaders."),
+                            old->arguments});
     return text;
 }
 
@@ -228,10 +240,10 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
                                            next.kind == Kind::stuck || next.kind == Kind::lost);
     // The picture shows the second crown, so it needs a word.
     for (const Text& each : step.kind == Kind::leader ? step.text.next : std::vector<Text>()) {
-        if (each.source == kStillActsAsLeader && hasTwoLeaders && stepDownOf(next).empty())
+        if (namesOldLeaders(each) && hasTwoLeaders && stepDownOf(next).empty())
             addSentences(text, each);
     }
-    if (explainsNext(step, next, isAlone))
+    if (explainsNext(step, next, isAlone) && std::count(text.next.begin(), text.next.end(), step.text.next.back()) == 0)
         addSentences(text, step.text.next.back());
     return text;
 }

@@ -43,6 +43,9 @@ Text stepDownOf(const StoryStep& step);
 /// The fewest words for a step that changes the picture for good, such as an action, a commit or a new leader. Empty
 /// for other steps.
 Text shortestTextOf(const StoryStep& step);
+/// Adds to such words that an action costs the majority or brings it back, or that an old leader still acts. They stand
+/// at the step's own moment, which is `after`.
+Text withShortestReason(Text text, const StoryStep& step, const Cluster& before, const Cluster& after);
 /// What is said of a step that has no picture of its own, and begins the text of `next`. If further steps come
 /// between, what it says about the cluster may no longer hold.
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone);

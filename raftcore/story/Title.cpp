@@ -71,6 +71,8 @@ static Text titleOfAction(const Action& action) {
     if (const auto* block = action.as<action::Block>();
         block && block->blockade.message == MessageKind::requestVoteReply)
         return QT_TRANSLATE_NOOP("text", "When votes get lost");
+    if (action.is<action::SetPriority>())
+        return QT_TRANSLATE_NOOP("text", "Priorities in elections");
     if (action.is<action::Clock>())
         return QT_TRANSLATE_NOOP("text", "When a server's clock is wrong");
     if (action.is<action::Delay>())
@@ -322,7 +324,7 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
     const bool isAboutVotes = fault == steps.end() || std::any_of(leading, steps.end(), isByHand) ||
                               std::count_if(steps.begin(), leading, isByHand) > 1;
     // It takes two faults to make a server with an old log ask. With more, that is only one of the things that happen.
-    const bool hasFewFaults = std::count_if(actions.begin(), actions.end(), disturbs) <= 2;
+    const bool hasFewFaults = std::count_if(actions.begin(), actions.end(), disturbs) <= 2 && !hasMixedFaults(actions);
     if ((isAboutVotes || (run.says(story::kRestarts) && hasFewFaults)) &&
         std::any_of(steps.begin(), steps.end(), isRefusedForItsLog))
         return QT_TRANSLATE_NOOP("text", "A server with an old log is refused a vote");

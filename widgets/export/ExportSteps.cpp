@@ -224,7 +224,8 @@ double sizeOfScene(ExportSource& source, raft::BranchId branch) {
         // The window turns these on by itself, together with the first action that needs them.
         const auto* options = placed.action.as<raft::action::SetOptions>();
         const bool isByHand =
-            !options || !(options->jointConsensus || options->leadershipTransfer || options->snapshots);
+            !options || !(options->jointConsensus || options->singleServerChanges || options->electionPriority ||
+                          options->leadershipTransfer || options->snapshots);
         actions += isByHand && placed.event >= from && placed.event < to ? 1 : 0;
     }
     // Each further action gets a step, and one for what it leads to.

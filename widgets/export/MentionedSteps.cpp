@@ -3,7 +3,6 @@
 
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Shortening.h"
-#include "raftcore/story/Standing.h"
 #include "raftcore/story/StepTexts.h"
 #include "widgets/text/Catalogue.h"
 
@@ -24,10 +23,9 @@ std::string wordsOf(raft::Text text, const raft::StoryStep& step, const raft::Br
 std::string shortestWordsOf(raft::Text text, const raft::StoryStep& step, const std::vector<raft::StoryStep>& story,
                             const raft::BranchHistory& history) {
     // A step can be several actions, so the comparison is with the step before it.
-    if (step.kind == raft::StoryKind::action && text.next.empty() && &step != story.data())
-        raft::addSentences(text, raft::story::changeOfMajority(history.stateAfter(std::prev(&step)->event + 1),
-                                                               history.stateAfter(step.event + 1)));
-    return pictureWords().say(text);
+    const raft::EventIndex before = &step == story.data() ? step.event : std::prev(&step)->event + 1;
+    return pictureWords().say(raft::withShortestReason(std::move(text), step, history.stateAfter(before),
+                                                       history.stateAfter(step.event + 1)));
 }
 
 namespace {

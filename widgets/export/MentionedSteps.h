@@ -13,8 +13,7 @@ ExportedStep& listingOf(const raft::StoryStep& step, raft::BranchId branch, Expo
 
 /// A text of this step as its line has it: a commit also says who has made it possible.
 std::string wordsOf(raft::Text text, const raft::StoryStep& step, const raft::BranchHistory& history);
-/// The same for the fewest words of a video. Even they say that an action costs the majority, or brings it back. `step`
-/// is one of `story`.
+/// The same for the fewest words of a video. `step` is one of `story`.
 std::string shortestWordsOf(raft::Text text, const raft::StoryStep& step, const std::vector<raft::StoryStep>& story,
                             const raft::BranchHistory& history);
 

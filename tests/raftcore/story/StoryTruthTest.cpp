@@ -167,6 +167,13 @@ private:
             expectNever("cannot commit.", commitsBeyond(leader, now.server(leader).commitIndex));
             expectNever("cannot commit new", commitsBeyond(leader, now.server(leader).persistent.log.lastIndex()));
         }
+        if (step.kind == StoryKind::configuration && first != 0)
+            expectNever("cannot commit the change", commitsBeyond(first, now.server(first).configurationIndex - 1));
+        expectNever("since the leader has nothing else", [&](const Cluster& later, const EventRecord& /*record*/) {
+            const PersistentState& leading = now.server(leader).persistent;
+            const bool isSame = later.leader() == leader && later.server(leader).persistent == leading;
+            return isSame && later.server(first).persistent.log.lastIndex() <= leading.log.lastIndex();
+        });
         const auto winsItsTerm = [&](const Cluster& later, const EventRecord& record) {
             const auto end = step.kind == StoryKind::noWinner ? step.servers.end() : step.servers.begin() + 1;
             return (record.marks & mark::kLeader) != 0 && std::find(step.servers.begin(), end, record.server) != end &&
@@ -229,7 +236,7 @@ TEST(StoryTruth, HoldsInRunsWithFaultsOfEveryKind) {
         readRandomRun(tests::Weather::kFirstNewSeed + seed, {}, "");
     }
     for (const char* claim : {"lost", "caughtUp", "cannot commit that", "cannot commit.", "cannot win",
-                              "nobody can be elected", "configuration"})
+                              "nobody can be elected", "configuration", "since the leader has nothing else"})
         EXPECT_GT(StoryReader::tried[claim], 0) << claim;
 }
 

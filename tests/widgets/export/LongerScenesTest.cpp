@@ -150,14 +150,14 @@ TEST_F(LongerScenes, ARemovedServerNeitherCountsNorChangesTheEnd) {
     EXPECT_EQ(source_->title(), "Changing the members under faults: 2 crashes");
 }
 
-TEST_F(LongerScenes, AShortVideoShowsTheRepairThatReplacesEntriesAndSaysWhenNoMajorityIsLeft) {
+TEST_F(LongerScenes, AShortVideoShowsTheRepairThatReplacesEntriesAndKeepsAFewWordsOfReasons) {
     act(R"({"at": 262.799, "do": "partition", "groups": [[1, 4, 5], [2, 3]]},
            {"at": 510.244, "do": "submit", "server": "leader", "command": "set room 101"},
            {"at": 689.664, "do": "submit", "server": 3, "command": "set room 202"},
            {"at": 838.919, "do": "stop", "server": 5},
            {"at": 910.469, "do": "healAll"})",
         230, 5);
-    for (const char* words : {"S5 crashes. No majority is left.", "A majority is back."})
+    for (const char* words : {"S3 has no majority.", "S3 still acts as leader.", "A majority is back."})
         EXPECT_TRUE(has(textsOfGif(), words)) << raft::listOf(textsOfGif(), "\n");
     const auto isRepair = [](const raft::Cluster& then) {
         return std::ranges::any_of(then.inFlight(), [](const raft::InFlight& each) {
@@ -187,6 +187,96 @@ TEST_F(LongerScenes, ATimeoutIsEarlyEvenIfTheLeaderStepsDownInALaterStep) {
            {"at": 1066.332, "do": "restart", "server": 2})",
         135, 3);
     EXPECT_TRUE(has(texts(), "runs out early. S1 asks for votes")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(LongerScenes, AChangeOfOneVoterSaysThatItCountsBeforeItsCommit) {
+    act(R"({"event": 62, "time": 559767, "do": "submit", "server": "leader", "command": "set quiz open"},
+           {"event": 104, "time": 799205, "do": "stop", "server": 1},
+           {"event": 128, "time": 990229, "do": "pause", "server": 2},
+           {"event": 143, "time": 1132486, "do": "submit", "server": "leader", "command": "set quiz closed"},
+           {"event": 183, "time": 1469688, "do": "setOptions", "singleServerChanges": true},
+           {"event": 184, "time": 1469688, "do": "removeServer", "server": 1})",
+        226, 4);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "at once, so a majority is now 2 of 3. quiz=closed is committed."));
+        EXPECT_FALSE(has(told, "A majority is now"));
+    }
+}
+
+TEST_F(LongerScenes, SeveralOldLeadersShareTheirSentences) {
+    act(R"({"event": 89, "time": 607078, "do": "partition", "groups": [[3]]},
+           {"event": 90, "time": 607078, "do": "submit", "server": "leader", "command": "set seat Ann"},
+           {"event": 231, "time": 1247791, "do": "partition", "groups": [[1], [2, 4, 5], [3]]},
+           {"event": 232, "time": 1247791, "do": "submit", "server": "leader", "command": "set seat Bob"},
+           {"event": 460, "time": 1944247, "do": "submit", "server": "leader", "command": "set seat Cy"},
+           {"event": 581, "time": 2265150, "do": "healAll"})",
+        677, 5);
+    EXPECT_TRUE(has(texts(), "S1 and S3 have not heard of term 3, and still act as leaders."));
+    EXPECT_TRUE(has(textsOfGif(), "act as leaders."));
+    EXPECT_TRUE(has(texts(), "S1 and S3 hear of a higher term, and step down."));
+}
+
+TEST_F(LongerScenes, APriorityIsAStepAndTheSubject) {
+    act(R"({"event": 29, "time": 289048, "do": "setOptions", "electionPriority": true},
+           {"event": 30, "time": 289048, "do": "setPriority", "server": 1, "priority": 10},
+           {"event": 45, "time": 353410, "do": "stop", "server": 1},
+           {"event": 55, "time": 424311, "do": "submit", "server": "leader", "command": "set zone west"},
+           {"event": 92, "time": 582206, "do": "restart", "server": 1},
+           {"event": 136, "time": 799456, "do": "stop", "server": 3})",
+        160, 5);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "S1 gets the priority 10 in elections."));
+    EXPECT_EQ(source_->title(), "Priorities in elections");
+}
+
+TEST_F(LongerScenes, AnEntryThatNothingReplacesIsSaidToStay) {
+    act(R"({"event": 28, "time": 406073, "do": "submit", "server": "leader", "command": "set seat ann"},
+           {"event": 50, "time": 543532, "do": "partition", "groups": [[3]]},
+           {"event": 51, "time": 543532, "do": "submit", "server": "leader", "command": "set seat bob"},
+           {"event": 77, "time": 770113, "do": "healAll"},
+           {"event": 90, "time": 847584, "do": "stop", "server": 3},
+           {"event": 98, "time": 926044, "do": "restart", "server": 3},
+           {"event": 115, "time": 1087081, "do": "submit", "server": "leader", "command": "set seat cy"})",
+        138, 3);
+    EXPECT_TRUE(has({stepWith("steps down").text}, "It keeps seat=bob"));
+    EXPECT_TRUE(has({stepWith("S3 restarts").text}, "It keeps seat=bob"));
+}
+
+TEST_F(LongerScenes, ARestartBehindAPartitionIsToldOnce) {
+    act(R"({"event": 21, "time": 244281, "do": "stop", "server": 1},
+           {"event": 35, "time": 309332, "do": "submit", "server": "leader", "command": "set song jazz"},
+           {"event": 72, "time": 488136, "do": "partition", "groups": [[1, 2]]},
+           {"event": 84, "time": 546786, "do": "restart", "server": 1},
+           {"event": 157, "time": 936407, "do": "healAll"})",
+        216, 5);
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S1 restarts. It is still cut off from the leader. S2 asks"));
+    EXPECT_EQ(source_->title(), "Raft under faults: a partition and a crash");
+}
+
+TEST_F(LongerScenes, ChangesOfTheNetworkInOneMomentAreToldByTheirResult) {
+    act(R"({"event": 38, "time": 266356, "do": "submit", "server": "leader", "command": "set dns east"},
+           {"event": 95, "time": 406343, "do": "partition", "groups": [[6, 7]]},
+           {"event": 96, "time": 406343, "do": "partition", "groups": [[1, 2, 3], [4, 5], [6, 7]]},
+           {"event": 97, "time": 406343, "do": "submit", "server": "leader", "command": "set dns west"},
+           {"event": 147, "time": 584580, "do": "healAll"},
+           {"event": 148, "time": 584580, "do": "partition", "groups": [[1, 2, 3]]},
+           {"event": 247, "time": 893296, "do": "submit", "server": "leader", "command": "set dns north"})",
+        347, 7);
+    EXPECT_FALSE(has(texts(), "cuts off")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "The network splits into the groups"));
+    EXPECT_TRUE(has(texts(), "joins S4, S5, S6 and S7 on one side."));
+}
+
+TEST_F(LongerScenes, ALearnerThatCatchesUpDuringAnOutageIsSaidNotToCount) {
+    act(R"({"event": 25, "time": 385803, "do": "submit", "server": "leader", "command": "set replicas 3"},
+           {"event": 26, "time": 385803, "do": "stop", "server": 1},
+           {"event": 35, "time": 435425, "do": "stop", "server": 2},
+           {"event": 42, "time": 537313, "do": "submit", "server": "leader", "command": "set order paid"},
+           {"event": 53, "time": 686672, "do": "setOptions", "jointConsensus": true},
+           {"event": 54, "time": 686672, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "learners": [], "method": "joint"},
+           {"event": 82, "time": 848684, "do": "restart", "server": 2})",
+        93, 3);
+    EXPECT_TRUE(has({stepWith("S4 has caught up").text}, "The learner S4 does not count."));
 }
 
 } // namespace raftarium

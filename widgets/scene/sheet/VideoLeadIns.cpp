@@ -50,8 +50,9 @@ static void addCatchingUp(const raft::Timeline& timeline, raft::EventIndex from,
 }
 
 /// A red cross under the text of an election would be taken for a denied vote, so a repair is announced.
-static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex last, const Words& words,
-                      LeadIns& texts) {
+/// If it is the outcome, some words of it stay however short the time is.
+static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex last, bool isOutcome,
+                      const Words& words, LeadIns& texts) {
     raft::TimelineCursor cursor(timeline);
     std::optional<raft::EventIndex> first;
     raft::ServerId leader = 0;
@@ -78,7 +79,7 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
     // Without the repair, a heartbeat would seem to replace entries.
     const std::string brief =
-        firstMarked(timeline.history(), *first, last + 1, raft::mark::kDeleted)
+        isOutcome || firstMarked(timeline.history(), *first, last + 1, raft::mark::kDeleted)
             ? words.say({QT_TRANSLATE_NOOP("text", "%2 sends its entries to %1."), text.arguments})
             : "";
     texts.push_back({.events = *first + 1, .text = words.say(text), .isAside = true, .brief = brief});
@@ -184,7 +185,8 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
              !rounds.empty() && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
         texts = textsOfRounds(history, rounds, deposes, words);
     else
-        addRepair(timeline, from, last, words, texts);
+        addRepair(timeline, from, last, step.parts.keeping == raft::Keeping::longest && !history.actionAt(last), words,
+                  texts);
     if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});
         stepDown && *stepDown >= from && !step.parts.stepDown.empty()) {
         // What follows it is told by the rest of the step.
