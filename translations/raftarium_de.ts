@@ -30954,10 +30954,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Raft in einem unzuverlässigen Netz</translation>
     </message>
     <message>
-        <source>%1 succeeds.</source>
-        <translation>%1 gelingt.</translation>
-    </message>
-    <message>
         <source>The order of the log decides between commands</source>
         <translation>Die Reihenfolge im Log entscheidet zwischen Befehlen</translation>
     </message>
@@ -31792,6 +31788,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Priorities in elections</source>
         <translation>Prioritäten bei Wahlen</translation>
+    </message>
+    <message>
+        <source>%1 succeeds, so %2 is now %4.</source>
+        <translation>%1 gelingt, also ist %2 jetzt %4.</translation>
+    </message>
+    <message>
+        <source>%1 has missed the change of members.</source>
+        <translation>%1 hat die Änderung der Mitglieder verpasst.</translation>
+    </message>
+    <message>
+        <source>%1 get %3 from messages that %2 sent before its crash.</source>
+        <translation>%1 bekommen %3 aus Nachrichten, die %2 vor seinem Absturz gesendet hat.</translation>
+    </message>
+    <message>
+        <source>But its next heartbeat will come too late.</source>
+        <translation>Aber sein nächster Heartbeat wird zu spät kommen.</translation>
     </message>
 </context>
 </TS>

@@ -30922,10 +30922,6 @@ Click to go to the event that wrote it.</source>
         <translation>不可靠网络上的 Raft</translation>
     </message>
     <message>
-        <source>%1 succeeds.</source>
-        <translation>%1 成功。</translation>
-    </message>
-    <message>
         <source>The order of the log decides between commands</source>
         <translation>日志中的顺序决定命令的先后</translation>
     </message>
@@ -31760,6 +31756,22 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Priorities in elections</source>
         <translation>选举中的优先级</translation>
+    </message>
+    <message>
+        <source>%1 succeeds, so %2 is now %4.</source>
+        <translation>%1 成功，所以 %2 现在是 %4。</translation>
+    </message>
+    <message>
+        <source>%1 has missed the change of members.</source>
+        <translation>%1 错过了成员变更。</translation>
+    </message>
+    <message>
+        <source>%1 get %3 from messages that %2 sent before its crash.</source>
+        <translation>%1 从 %2 崩溃前发出的消息中得到 %3。</translation>
+    </message>
+    <message>
+        <source>But its next heartbeat will come too late.</source>
+        <translation>但它的下一次心跳将来不及到达。</translation>
     </message>
 </context>
 </TS>

@@ -10,8 +10,6 @@ namespace raft::story {
 
 static constexpr std::size_t kMostDoomed = 64;
 static constexpr const char* kWithoutWaiting = QT_TRANSLATE_NOOP("text", "A majority held it without waiting for %1.");
-static constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
-
 /// Opening a session is no command of a user.
 static bool isCommandEntry(const Entry& entry) {
     return entry.command() && entry.command()->kind != CommandKind::openSession &&
@@ -410,11 +408,11 @@ static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>
             std::count(commands.begin(), commands.end(), entry) > 0) {
             // Two commands with the same words would be taken for one.
             const IndexedEntry named = hasDuplicates(commands) ? IndexedEntry{index} : entry;
-            const std::vector<std::string> words{commandNames({named}, Place::atBeginning),
-                                                 shortened(printable(command->key), 24),
-                                                 shortened(printable(*value), 24)};
+            const std::vector<std::string> words{
+                commandNames({named}, Place::atBeginning), shortened(printable(command->key), 24),
+                shortened(printable(*value), 24), shortened(printable(command->value), 24)};
             addSentences(text, {*value == command->expected.text()
-                                    ? QT_TRANSLATE_NOOP("text", "%1 succeeds.")
+                                    ? QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.")
                                     : QT_TRANSLATE_NOOP("text", "%1 fails, because %2 is %3 by then."),
                                 words});
         }

@@ -91,6 +91,17 @@ void Elections::observe(const Telling& telling) {
         noteRefusal(telling);
 }
 
+/// Whether the event's server counts its majority among other voters than those that are committed.
+static bool hasMissedChange(const Telling& telling) {
+    const ServerState& own = telling.state();
+    const auto hasCommittedOthers = [&own](const Host& host) {
+        const ServerState& other = host.server.state();
+        return other.configurationIndex > own.configurationIndex && other.configurationIndex <= other.commitIndex &&
+               other.configuration.allVoters() != own.configuration.allVoters();
+    };
+    return std::any_of(telling.cluster.hosts().begin(), telling.cluster.hosts().end(), hasCommittedOthers);
+}
+
 static void tellNoMajority(const Telling& telling, MessageKind request) {
     const ServerId id = telling.host->id();
     Text text(request == MessageKind::preVote
@@ -98,6 +109,8 @@ static void tellNoMajority(const Telling& telling, MessageKind request) {
                   : kCannotWin,
               {telling.name(), number(telling.state().persistent.currentTerm)});
     addSentences(text, shortfallOf(telling.cluster, id, request));
+    if (hasMissedChange(telling))
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 has missed the change of members."), {telling.name()}});
     if (request == MessageKind::requestVote && telling.cluster.timing().electionTimers == TimerMode::automatic)
         addSentences(text, kRaisesTerm);
     telling.tell(StoryKind::noMajority, std::move(text), serversWith(id, reachOf(telling.cluster, id, request)));
@@ -237,7 +250,7 @@ static std::vector<IndexedEntry> lackedBy(const Log& candidate, const Log& voter
 }
 
 static void tellRefusal(const Telling& telling, ServerSet ahead) {
-    // Those whose answers are still to come would otherwise seem to be on its side.
+    // Those whose answers are under way would otherwise seem to be on its side.
     const auto endOf = [](const ServerState& each) {
         return LogEnd{each.persistent.log.lastIndex(), each.persistent.log.lastTerm()};
     };
@@ -247,7 +260,9 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
                                .without(candidate.votesGranted)
                                .without(candidate.votesDenied);
     for (const ServerId id : telling.isSound ? open : ServerSet()) {
-        if (isLessUpToDate(endOf(candidate), endOf(telling.cluster.server(id))))
+        const ServerState& voter = telling.cluster.server(id);
+        const bool wasAsked = voter.persistent.currentTerm >= candidate.persistent.currentTerm;
+        if (wasAsked && isLessUpToDate(endOf(candidate), endOf(voter)))
             ahead.insert(id);
     }
     Text text(QT_TRANSLATE_NOOP("text", "%1 gets no vote from %2, because the log of %1 is less up to date."),

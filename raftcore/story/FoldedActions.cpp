@@ -29,26 +29,39 @@ Text majorityBackBefore(StepRun run) {
     return text;
 }
 
-/// "S1, S2 and S3 crash.", and what the last of these steps says about the cluster.
+/// "S1, S2 and S3 crash.", what a leader among them leaves open, and what the last step says about the cluster.
+Text textOfStops(StepRun run, const std::string& subject) {
+    Text text(run.back().text.source == kCrashes ? kSeveralCrash : QT_TRANSLATE_NOOP("text", "%1 are paused."),
+              {subject});
+    for (const StoryStep& step : run) {
+        for (const Text& aside : step.text.next) {
+            if (&step == &run.back() || aside.source == kStillOpen || aside.source == kHasNoAnswer)
+                addSentences(text, aside);
+        }
+    }
+    return text;
+}
+
+/// Crashes, pauses or restarts that follow each other quickly are one step.
 Steps withCrashesAsOne(const Steps& steps, const Cluster& names) {
     const auto continues = [](StepRun run, const StoryStep& next) {
-        return (next.text.source == kCrashes || next.text.source == kRestarts) &&
-               next.text.source == run.back().text.source && next.time - run.back().time < kQuickSuccession &&
-               next.commands == run.back().commands;
+        return next.text.source == run.back().text.source && next.time - run.back().time < kQuickSuccession &&
+               (next.text.source == kCrashes || next.text.source == kIsPaused ||
+                (next.text.source == kRestarts && next.commands == run.back().commands));
     };
     const auto firstCommit =
         std::find_if(steps.begin(), steps.end(), [](const StoryStep& each) { return each.kind == Kind::committed; });
     return mergedRuns(steps, continues, [&](StepRun run) {
         StoryStep all = unionOf(run, Kind::action);
-        ServerSet servers;
-        for (const ServerId id : all.servers)
-            servers.insert(id);
-        const std::string subject = serverNames(servers, names);
-        const bool isCrash = run.back().text.source == kCrashes;
-        all.text = {isCrash ? kSeveralCrash : QT_TRANSLATE_NOOP("text", "%1 restart."), {subject}};
+        const std::string subject = serverNames(serversOf(all), names);
+        if (run.back().text.source != kRestarts) {
+            all.text = textOfStops(run, subject);
+            return all;
+        }
+        all.text = {QT_TRANSLATE_NOOP("text", "%1 restart."), {subject}};
         if (!all.commands.empty())
             addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They lack %1."), {commandNames(all.commands)}});
-        else if (!isCrash && firstCommit != steps.end() && firstCommit->event < all.event)
+        else if (firstCommit != steps.end() && firstCommit->event < all.event)
             addSentences(
                 all.text,
                 QT_TRANSLATE_NOOP(
@@ -118,9 +131,7 @@ Steps withCutsAsOne(const Steps& steps, const Cluster& names, const IsPinned& is
     return mergedRuns(steps, continues, [&names](StepRun run) {
         StoryStep all = unionOf(run, Kind::action);
         const ServerId hub = serverOfBoth(run[0], run[1]);
-        ServerSet others;
-        for (const ServerId id : all.servers)
-            others.insert(id);
+        ServerSet others = serversOf(all);
         others.erase(hub);
         all.text = {QT_TRANSLATE_NOOP("text", "%1 loses its links to %2."),
                     {names.nameOf(hub), serverNames(others, names)}};
@@ -202,11 +213,8 @@ Steps withTimeoutsAsOne(const Steps& steps, const Cluster& names) {
     };
     return mergedRuns(steps, continues, [&](StepRun run) {
         StoryStep all = unionOf(run, Kind::action);
-        ServerSet candidates;
-        for (const ServerId id : all.servers)
-            candidates.insert(id);
         all.text = {QT_TRANSLATE_NOOP("text", "%1 time out together, and ask for votes in term %2."),
-                    {serverNames(candidates, names), termOf(run.front())}};
+                    {serverNames(serversOf(all), names), termOf(run.front())}};
         return all;
     });
 }

@@ -80,6 +80,14 @@ void takeBackFalseDefeats(Steps& steps) {
     }
 }
 
+void takeBackFalseRescues(Steps& steps) {
+    for (std::size_t i = 0; i + 1 < steps.size(); ++i) {
+        std::vector<Text>& asides = steps[i].text.next;
+        if (steps[i + 1].text.source == kHearsNoLeader)
+            std::replace(asides.begin(), asides.end(), Text(kBackInTime), Text(kBackTooLate));
+    }
+}
+
 Steps withoutRepeatedFailures(const Steps& steps) {
     Steps result;
     ServerSet hopeless;

@@ -14,6 +14,8 @@ bool isAboutElections(const Steps& steps);
 Steps withoutAttempts(const Steps& steps);
 /// "Cannot win" holds only until the next action. If the candidate wins that very term, it has just asked for votes.
 void takeBackFalseDefeats(Steps& steps);
+/// A leader that is back before any timeout is still too late if one comes before its next heartbeat.
+void takeBackFalseRescues(Steps& steps);
 /// The story says after each action who cannot win. Once is enough, until the server has been in a won election.
 Steps withoutRepeatedFailures(const Steps& steps);
 /// "S1 and S2 ask for votes, but none of them can win."

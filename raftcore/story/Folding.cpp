@@ -233,6 +233,21 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
     return mergedRuns(steps, continues, [&names](StepRun run) { return repairsAsOne(run, names); });
 }
 
+/// A leader's last messages usually bring the same entries to several servers.
+Steps withLastMessagesAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+        const StoryStep& last = run.back();
+        return last.text.source == kLastMessage && next.text.source == kLastMessage && next.commands == last.commands &&
+               next.text.arguments[1] == last.text.arguments[1] && !isPinned(last.event);
+    };
+    return mergedRuns(steps, continues, [&names](StepRun run) {
+        StoryStep all = unionOf(run, Kind::detail);
+        all.text = {kLastMessages, run.back().text.arguments};
+        all.text.arguments.front() = serverNames(serversOf(all), names);
+        return all;
+    });
+}
+
 // ---- Sentences.
 
 /// Elections without a winner explain why a term is skipped. They come before the victory, unless they are told.
@@ -381,11 +396,12 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     if (!std::all_of(steps.begin(), steps.end(), isMinor))
         std::erase_if(steps, isMinor);
     takeBackFalseDefeats(steps);
+    takeBackFalseRescues(steps);
     steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
     foldRoutineEndsOfJoint(steps, isPinned);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);
-    steps = withLaterLeadersAsOne(steps);
+    steps = withLastMessagesAsOne(withLaterLeadersAsOne(steps), end, isPinned);
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutShortWaits(steps, isPinned), end)));
     steps = withOneStepPerEvent(withActionsMerged(withRepairsAsOne(steps, end), end, isPinned));
     nameShutdowns(steps);

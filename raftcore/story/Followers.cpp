@@ -103,7 +103,8 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
     if (firstDeleted > 0 || telling.reason(Reason::appendRefusedTerm))
         markBehind(*telling.host);
     Repair& repair = repairOf(telling.host->id());
-    if (telling.sender() != 0 && (repair.isBehind || pasts_[telling.host->id()].returnedIn != 0))
+    if (telling.sender() != 0 &&
+        (repair.isBehind || pasts_[telling.host->id()].returnedIn != 0 || event.message->arrived))
         tellLastMessage(telling);
     if (!repair.isBehind)
         return;

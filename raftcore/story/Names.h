@@ -33,6 +33,8 @@ inline constexpr const char* kJoinsSides = QT_TRANSLATE_NOOP("text", "The networ
 inline constexpr const char* kHeals = QT_TRANSLATE_NOOP("text", "The network heals.");
 inline constexpr const char* kLastMessage =
     QT_TRANSLATE_NOOP("text", "%1 gets %3 from a message that %2 sent before its crash.");
+inline constexpr const char* kLastMessages =
+    QT_TRANSLATE_NOOP("text", "%1 get %3 from messages that %2 sent before its crash.");
 inline constexpr const char* kReadThroughLog = QT_TRANSLATE_NOOP("text", "This read went through the log.");
 inline constexpr const char* kTimerRunsOutEarly = QT_TRANSLATE_NOOP("text", "The election timer of %1 runs out early.");
 inline constexpr const char* kLearnerDoesNotCount = QT_TRANSLATE_NOOP("text", "The learner %1 does not count.");
@@ -57,6 +59,7 @@ inline constexpr const char* kHearsOfHigherTerm =
     QT_TRANSLATE_NOOP("text", "%1 hears of a higher term, and steps down.");
 inline constexpr const char* kBackInTime =
     QT_TRANSLATE_NOOP("text", "That was in time: no election timer has run out.");
+inline constexpr const char* kBackTooLate = QT_TRANSLATE_NOOP("text", "But its next heartbeat will come too late.");
 inline constexpr const char* kIsStillCutOff = QT_TRANSLATE_NOOP("text", "%1 is still cut off from the leader.");
 inline constexpr const char* kCanElectAgain = QT_TRANSLATE_NOOP("text", "A majority can elect a leader again.");
 inline constexpr const char* kHasCaughtUp = QT_TRANSLATE_NOOP("text", "%1 has caught up: it got %2.");
@@ -126,6 +129,7 @@ inline constexpr const char* kCannotCommit =
     QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 servers it cannot commit.");
 inline constexpr const char* kOfEarlierTerm =
     QT_TRANSLATE_NOOP("text", "%1 of %2 servers hold %3, but it is from an earlier term.");
+inline constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
 inline constexpr const char* kHasNoAnswer = QT_TRANSLATE_NOOP("text", "The client gets no answer.");
 inline constexpr const char* kAppendsDuplicate =
     QT_TRANSLATE_NOOP("text", "%1 has the same command as entry %2, and still appends it as entry %3.");
@@ -155,6 +159,10 @@ inline constexpr const char* kBeginsJointInShort = QT_TRANSLATE_NOOP("text", "%1
 inline bool says(const Text& text, const char* sentence) {
     return text.source == sentence || std::any_of(text.next.begin(), text.next.end(),
                                                   [sentence](const Text& each) { return says(each, sentence); });
+}
+
+inline bool tellsLastMessage(const Text& sentence) {
+    return sentence.source == kLastMessage || sentence.source == kLastMessages;
 }
 
 inline bool namesOldLeaders(const Text& sentence) {

@@ -23,6 +23,13 @@ StoryStep unionOf(StepRun run, StoryKind kind) {
     return all;
 }
 
+ServerSet serversOf(const StoryStep& step) {
+    ServerSet servers;
+    for (const ServerId id : step.servers)
+        servers.insert(id);
+    return servers;
+}
+
 StoryStep joined(StepRun run, StoryKind kind) {
     StoryStep all = unionOf(run, kind);
     for (const StoryStep& step : run)

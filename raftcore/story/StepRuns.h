@@ -14,6 +14,8 @@ using StepRun = std::span<const StoryStep>;
 
 /// The last step of a run, about the servers and commands of them all, and without a text.
 StoryStep unionOf(StepRun run, StoryKind kind);
+/// The servers that a step is about.
+ServerSet serversOf(const StoryStep& step);
 /// With the sentences of them all. What an earlier event meant for the standing may no longer hold, and is left out.
 StoryStep joined(StepRun run, StoryKind kind);
 

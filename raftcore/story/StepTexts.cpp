@@ -24,7 +24,7 @@ bool isVictory(const Text& text) {
 
 bool leavesNoTrace(const StoryStep& step) {
     return step.kind == Kind::detail && step.text.source != kEndsJoint && step.text.source != kAsksThoughRemoved &&
-           step.text.source != kLastMessage;
+           !tellsLastMessage(step.text);
 }
 
 Keeping keepingOf(const StoryStep& step) {
@@ -174,7 +174,7 @@ Text shortestTextOf(const StoryStep& step) {
     }
     // A crown must not vanish without a word or without its cause, and a log must not grow without one.
     if (step.kind == Kind::stepsDown || step.kind == Kind::caughtUp || step.kind == Kind::snapshot ||
-        text.source == kLastMessage || text.source == kAsksThoughRemoved || text.source == kChangeCommitted ||
+        tellsLastMessage(text) || text.source == kAsksThoughRemoved || text.source == kChangeCommitted ||
         !stepDownOf(step).empty())
         return text;
     const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
@@ -183,8 +183,8 @@ Text shortestTextOf(const StoryStep& step) {
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
     for (const Text& each : step.text.next) {
         if (each.source == kLearnerDoesNotCount || each.source == kLearnersDoNotCount || each.source == kBackInTime ||
-            each.source == kIsStillCutOff || each.source == kFirstLearner || each.source == kFirstLearners ||
-            each.source == kBeginsJointInShort || each.source == kHasNoAnswer)
+            each.source == kBackTooLate || each.source == kIsStillCutOff || each.source == kFirstLearner ||
+            each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer)
             addSentences(text, each);
     }
     return text;

@@ -287,15 +287,15 @@ static bool isCommittedIn(std::span<const StoryStep> steps, const IndexedEntry& 
     });
 }
 
-/// After faults, a single `get` that is sent last only shows what has survived.
+/// Among faults, a single `get` only shows what has survived.
 static bool onlyChecksOutcome(const Search& run, const std::vector<Action>& actions) {
     const auto reads = [](const Action& each) {
         return each.is<action::Read>() ||
                (each.is<action::Submit>() && each.as<action::Submit>()->command.kind == CommandKind::get);
     };
     return std::any_of(actions.begin(), actions.end(), disturbs) && !run.says(story::kAsksThroughLog) &&
-           std::find_if(actions.begin(), actions.end(), reads) == std::prev(actions.end()) &&
-           actions.back().is<action::Submit>();
+           std::count_if(actions.begin(), actions.end(), reads) == 1 &&
+           std::none_of(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Read>));
 }
 
 static bool hasDifferentPartitions(const std::vector<Action>& actions) {
@@ -309,8 +309,24 @@ static bool hasOnlyOneCut(const std::vector<Action>& actions) {
            std::find_if(actions.begin(), actions.end(), disturbs)->is<action::Cut>();
 }
 
-Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& actions) {
+/// It is no fault to shut down a server that is not a member.
+static std::vector<Action> withoutShutdowns(std::vector<Action> actions, const std::vector<StoryStep>& steps) {
+    for (const StoryStep& step : steps) {
+        const auto stopsIt = [&step](const Action& each) {
+            return each.is<action::Stop>() && each.as<action::Stop>()->server == step.servers.front();
+        };
+        const auto stop = step.text.source == story::kIsShutDown
+                              ? std::find_if(actions.rbegin(), actions.rend(), stopsIt)
+                              : actions.rend();
+        if (stop != actions.rend())
+            actions.erase(std::next(stop).base());
+    }
+    return actions;
+}
+
+Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& done) {
     const Search run{steps};
+    const std::vector<Action> actions = withoutShutdowns(done, steps);
     if (Text title = titleOfRareThings(run, actions); !title.empty())
         return title;
     const auto isFault = [](const StoryStep& each) { return each.kind == StoryKind::action && !each.isMinor; };
@@ -359,9 +375,9 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& act
         return QT_TRANSLATE_NOOP("text", "A higher term makes the leader step down");
     if (waitsForMajority)
         return QT_TRANSLATE_NOOP("text", "No election without a majority");
-    if (nextLeader != steps.end() && std::any_of(fault, nextLeader, [](const StoryStep& each) {
-            return story::says(each.text, story::kBackInTime);
-        }))
+    const auto rescue = std::find_if(fault, nextLeader,
+                                     [](const StoryStep& each) { return story::says(each.text, story::kBackInTime); });
+    if (nextLeader != steps.end() && rescue != nextLeader && std::any_of(std::next(rescue), nextLeader, isFault))
         return QT_TRANSLATE_NOOP("text", "A short fault causes no election, but a long one does");
     if (nextLeader == steps.end())
         return titleOfOneTerm(run);

@@ -279,4 +279,53 @@ TEST_F(LongerScenes, ALearnerThatCatchesUpDuringAnOutageIsSaidNotToCount) {
     EXPECT_TRUE(has({stepWith("S4 has caught up").text}, "The learner S4 does not count."));
 }
 
+TEST_F(LongerScenes, EntriesThatHaveWaitedAtPausedServersAreTold) {
+    act(R"({"at": 300, "do": "pause", "server": 1},
+           {"do": "pause", "server": 2},
+           {"at": 320, "do": "submit", "server": 3, "command": "set x 1"},
+           {"at": 400, "do": "stop", "server": 3},
+           {"at": 450, "do": "resume", "server": 1},
+           {"do": "resume", "server": 2})",
+        60, 3);
+    EXPECT_TRUE(has(texts(), "S1 and S2 are paused."));
+    EXPECT_TRUE(has(texts(), "S1 and S2 get x=1 from messages that S3 sent before its crash."))
+        << raft::listOf(texts(), "\n");
+}
+
+TEST_F(LongerScenes, ACandidateThatCountsTheOldVotersIsSaidToHaveMissedTheChange) {
+    act(R"({"at": 300, "do": "partition", "groups": [[1]]},
+           {"at": 310, "do": "changeConfiguration", "voters": [1, 2, 3], "method": "joint"},
+           {"at": 400, "do": "stop", "server": 4})",
+        230, 4, R"({"jointConsensus": true})");
+    EXPECT_TRUE(has(texts(), "only 1 of 4 servers. It has missed the change of members."));
+    EXPECT_EQ(source_->title(), "Changing the members of a Raft cluster") << "the shutdown of S4 is no fault";
+}
+
+TEST_F(LongerScenes, ALeaderThatCrashesWithAnotherServerStillLeavesItsClientWaiting) {
+    act(R"({"at": 300, "do": "submit", "server": 3, "command": "set x 1"},
+           {"at": 302, "do": "stop", "server": 3},
+           {"do": "stop", "server": 4},
+           {"at": 900, "do": "submit", "server": "leader", "command": "cas x 1 2"})",
+        150, 5);
+    EXPECT_TRUE(has(texts(), "S3 and S4 crash. S3 had not yet committed x=1. The client gets no answer."));
+}
+
+TEST_F(LongerScenes, OneReadAmongFaultsIsNotTheSubject) {
+    act(R"({"at": 300, "do": "submit", "server": 3, "command": "set x 1"},
+           {"at": 350, "do": "submit", "server": 3, "command": "get x"},
+           {"at": 400, "do": "stop", "server": 3},
+           {"at": 900, "do": "submit", "server": "leader", "command": "set x 2"})",
+        110, 3);
+    EXPECT_EQ(source_->title(), "What is committed survives a leader's crash");
+}
+
+TEST_F(LongerScenes, AHealingIsNotInTimeIfATimeoutFollowsAtOnce) {
+    act(R"({"at": 300, "do": "partition", "groups": [[3]]},
+           {"at": 435, "do": "healAll"})",
+        60, 3);
+    EXPECT_FALSE(has(texts(), "in time"));
+    EXPECT_TRUE(has(texts(), "its next heartbeat will come too late"));
+    EXPECT_EQ(source_->title(), "A higher term makes the leader step down");
+}
+
 } // namespace raftarium
