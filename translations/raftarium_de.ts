@@ -31273,10 +31273,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 ist inzwischen in Term %2, während %3 noch Term %4 führt.</translation>
     </message>
     <message>
-        <source>%1 can never commit that: index %2 has another, committed entry.</source>
-        <translation>%1 kann das nie committen: An Index %2 ist ein anderer Eintrag committet.</translation>
-    </message>
-    <message>
         <source>The client gets no answer.</source>
         <translation>Der Client bekommt keine Antwort.</translation>
     </message>
@@ -31668,10 +31664,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Das Netz zerfällt in die Gruppen %1.</translation>
     </message>
     <message>
-        <source>%1 gets %3 from a message that %2 sent before its crash.</source>
-        <translation>%1 bekommt %3 aus einer Nachricht, die %2 vor seinem Absturz gesendet hat.</translation>
-    </message>
-    <message>
         <source>%1 times out early, and asks for votes.</source>
         <translation>Der Timer von %1 läuft vorzeitig ab, und %1 bittet um Stimmen.</translation>
     </message>
@@ -31686,10 +31678,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Failed elections have raised the term to %1.</source>
         <translation>Gescheiterte Wahlen haben den Term auf %1 erhöht.</translation>
-    </message>
-    <message>
-        <source>Messages of a higher term have waited for it.</source>
-        <translation>Nachrichten eines höheren Terms haben auf ihn gewartet.</translation>
     </message>
     <message>
         <source>After a refusal, it tries from index %1 instead of %2.</source>
@@ -31719,10 +31707,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>waits</source>
         <extracomment>Beside a message for a server that is paused</extracomment>
         <translation>wartet</translation>
-    </message>
-    <message>
-        <source>Its entry “old+new” needs a majority of the old voters and a majority of the new.</source>
-        <translation>Ihr Eintrag „old+new“ braucht eine Mehrheit der alten und eine Mehrheit der neuen Wähler.</translation>
     </message>
     <message>
         <source>%1 is removed, and does not count.</source>
@@ -31798,12 +31782,56 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hat die Änderung der Mitglieder verpasst.</translation>
     </message>
     <message>
-        <source>%1 get %3 from messages that %2 sent before its crash.</source>
-        <translation>%1 bekommen %3 aus Nachrichten, die %2 vor seinem Absturz gesendet hat.</translation>
-    </message>
-    <message>
         <source>But its next heartbeat will come too late.</source>
         <translation>Aber sein nächster Heartbeat wird zu spät kommen.</translation>
+    </message>
+    <message>
+        <source>Transfers of leadership are turned on.</source>
+        <translation>Übergaben der Führung sind jetzt eingeschaltet.</translation>
+    </message>
+    <message>
+        <source>Joint consensus is turned on.</source>
+        <translation>Joint Consensus ist jetzt eingeschaltet.</translation>
+    </message>
+    <message>
+        <source>Messages from a later term wait in its queue.</source>
+        <translation>In seiner Warteschlange liegen Nachrichten aus einem späteren Term.</translation>
+    </message>
+    <message>
+        <source>%1 can never commit that: another entry is committed in its place.</source>
+        <translation>%1 kann das nie committen: An seiner Stelle ist ein anderer Eintrag committet.</translation>
+    </message>
+    <message>
+        <source>%1 gets %3 from a message that %2 sent before it stopped.</source>
+        <translation>%1 bekommt %3 aus einer Nachricht, die %2 vor seinem Stopp gesendet hat.</translation>
+    </message>
+    <message>
+        <source>%1 get %3 from messages that %2 sent before it stopped.</source>
+        <translation>%1 bekommen %3 aus Nachrichten, die %2 vor seinem Stopp gesendet hat.</translation>
+    </message>
+    <message>
+        <source>A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.</source>
+        <translation>Eine Mehrheit hat jetzt %1, aber es stammt aus einem früheren Term, also wartet sein Commit auf einen neuen Eintrag.</translation>
+    </message>
+    <message>
+        <source>%1 was committed, but the read does not return it.</source>
+        <translation>%1 war committet, aber der Lesezugriff liefert es nicht.</translation>
+    </message>
+    <message>
+        <source>For a while, nobody can be elected.</source>
+        <translation>Eine Zeit lang kann niemand gewählt werden.</translation>
+    </message>
+    <message>
+        <source>For a while, %1 cannot commit.</source>
+        <translation>Eine Zeit lang kann %1 nichts committen.</translation>
+    </message>
+    <message>
+        <source>A handover and a planned shutdown under faults</source>
+        <translation>Eine Übergabe und ein geplantes Herunterfahren bei Störungen</translation>
+    </message>
+    <message>
+        <source>Its entry in the log needs a majority of the old voters and a majority of the new.</source>
+        <translation>Ihr Eintrag im Log braucht eine Mehrheit der alten Wähler und eine Mehrheit der neuen.</translation>
     </message>
 </context>
 </TS>

@@ -31241,10 +31241,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 现在已到任期 %2，而 %3 仍是任期 %4 的领导者。</translation>
     </message>
     <message>
-        <source>%1 can never commit that: index %2 has another, committed entry.</source>
-        <translation>%1 永远无法提交它：索引 %2 处已提交了另一个条目。</translation>
-    </message>
-    <message>
         <source>The client gets no answer.</source>
         <translation>客户端得不到回复。</translation>
     </message>
@@ -31636,10 +31632,6 @@ Click to go to the event that wrote it.</source>
         <translation>网络分成了这几组：%1。</translation>
     </message>
     <message>
-        <source>%1 gets %3 from a message that %2 sent before its crash.</source>
-        <translation>%1 从 %2 崩溃前发出的消息中得到 %3。</translation>
-    </message>
-    <message>
         <source>%1 times out early, and asks for votes.</source>
         <translation>%1 提前超时，请求投票。</translation>
     </message>
@@ -31654,10 +31646,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Failed elections have raised the term to %1.</source>
         <translation>失败的选举已把任期抬高到 %1。</translation>
-    </message>
-    <message>
-        <source>Messages of a higher term have waited for it.</source>
-        <translation>有更高任期的消息在等着它。</translation>
     </message>
     <message>
         <source>After a refusal, it tries from index %1 instead of %2.</source>
@@ -31687,10 +31675,6 @@ Click to go to the event that wrote it.</source>
         <source>waits</source>
         <extracomment>Beside a message for a server that is paused</extracomment>
         <translation>等待中</translation>
-    </message>
-    <message>
-        <source>Its entry “old+new” needs a majority of the old voters and a majority of the new.</source>
-        <translation>它的条目“old+new”需要旧投票成员的多数派，也需要新投票成员的多数派。</translation>
     </message>
     <message>
         <source>%1 is removed, and does not count.</source>
@@ -31766,12 +31750,56 @@ Click to go to the event that wrote it.</source>
         <translation>%1 错过了成员变更。</translation>
     </message>
     <message>
-        <source>%1 get %3 from messages that %2 sent before its crash.</source>
-        <translation>%1 从 %2 崩溃前发出的消息中得到 %3。</translation>
-    </message>
-    <message>
         <source>But its next heartbeat will come too late.</source>
         <translation>但它的下一次心跳将来不及到达。</translation>
+    </message>
+    <message>
+        <source>Transfers of leadership are turned on.</source>
+        <translation>领导权转移已开启。</translation>
+    </message>
+    <message>
+        <source>Joint consensus is turned on.</source>
+        <translation>联合共识已开启。</translation>
+    </message>
+    <message>
+        <source>Messages from a later term wait in its queue.</source>
+        <translation>它的队列里有来自更晚任期的消息在等待。</translation>
+    </message>
+    <message>
+        <source>%1 can never commit that: another entry is committed in its place.</source>
+        <translation>%1 永远无法提交它：该位置上已提交了另一个条目。</translation>
+    </message>
+    <message>
+        <source>%1 gets %3 from a message that %2 sent before it stopped.</source>
+        <translation>%1 从 %2 停止前发出的消息中得到 %3。</translation>
+    </message>
+    <message>
+        <source>%1 get %3 from messages that %2 sent before it stopped.</source>
+        <translation>%1 从 %2 停止前发出的消息中得到 %3。</translation>
+    </message>
+    <message>
+        <source>A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.</source>
+        <translation>多数派现在持有 %1，但它来自更早的任期，所以要等一个新条目才能提交。</translation>
+    </message>
+    <message>
+        <source>%1 was committed, but the read does not return it.</source>
+        <translation>%1 已经提交，但这次读取没有返回它。</translation>
+    </message>
+    <message>
+        <source>For a while, nobody can be elected.</source>
+        <translation>有一段时间无法选出任何人。</translation>
+    </message>
+    <message>
+        <source>For a while, %1 cannot commit.</source>
+        <translation>有一段时间 %1 无法提交。</translation>
+    </message>
+    <message>
+        <source>A handover and a planned shutdown under faults</source>
+        <translation>故障下的交接与计划停机</translation>
+    </message>
+    <message>
+        <source>Its entry in the log needs a majority of the old voters and a majority of the new.</source>
+        <translation>它的日志条目需要旧投票成员的多数派和新投票成员的多数派。</translation>
     </message>
 </context>
 </TS>

@@ -88,6 +88,11 @@ constexpr auto kSwitchTexts = std::to_array<SwitchText>({
      QT_TRANSLATE_NOOP("text", "Clients no longer number their commands.")},
 });
 
+constexpr auto kSilentSwitches = std::to_array<std::pair<std::optional<bool> action::SetOptions::*, const char*>>({
+    {&action::SetOptions::leadershipTransfer, QT_TRANSLATE_NOOP("text", "Transfers of leadership are turned on.")},
+    {&action::SetOptions::jointConsensus, QT_TRANSLATE_NOOP("text", "Joint consensus is turned on.")},
+});
+
 class ActionTeller {
 public:
     explicit ActionTeller(const Telling& telling)
@@ -133,7 +138,7 @@ private:
                    each.message->term > cluster_.server(id).persistent.currentTerm;
         };
         if (std::any_of(cluster_.inFlight().begin(), cluster_.inFlight().end(), hasWaited))
-            addSentences(step.text, QT_TRANSLATE_NOOP("text", "Messages of a higher term have waited for it."));
+            addSentences(step.text, QT_TRANSLATE_NOOP("text", "Messages from a later term wait in its queue."));
         return true;
     }
 
@@ -304,6 +309,13 @@ private:
             alone.*each.option = set.*each.option;
             if (set.*each.option && set == alone)
                 return say(*(set.*each.option) ? each.on : each.off);
+        }
+        // The window turns these on by itself, together with the first action that needs them.
+        for (const auto& [option, sentence] : kSilentSwitches) {
+            action::SetOptions alone{};
+            alone.*option = true;
+            if (set == alone)
+                return mention(sentence);
         }
         return mention(QT_TRANSLATE_NOOP("text", "The settings of the protocol change."));
     }

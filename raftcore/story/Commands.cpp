@@ -22,6 +22,11 @@ static bool holdsEntry(const Log& log, Index index, Term term) { return log.has(
 
 static bool isCrash(const Telling& telling) { return telling.event.action && telling.event.action->is<action::Stop>(); }
 
+/// Whether the event can take entries from a disk.
+static bool isLossOfDisk(const Telling& telling) {
+    return telling.event.action && telling.event.action->is<action::Stop, action::Disk>();
+}
+
 Commands::Commands(const Cluster& start) : committed_(start.committed().lastIndex()), countedAt_(start.now()) {
     for (const Host& host : start.hosts()) {
         const Log& log = host.server.state().persistent.log;
@@ -83,7 +88,7 @@ void Commands::followLog(const Telling& telling) {
     if (before.last < log.baseIndex() || before.last > log.lastIndex() || log.hashUpTo(before.last) != before.hash) {
         kept = telling.cluster.justDeleted().first > 0 ? telling.cluster.justDeleted().first - 1 : 0;
         noteDeletions(telling, kept + 1);
-        if (!telling.isSound && (telling.cluster.justDeleted().first > 0 || isCrash(telling)))
+        if (!telling.isSound && (telling.cluster.justDeleted().first > 0 || isLossOfDisk(telling)))
             tellCommittedDeleted(telling, kept + 1, before.last);
     }
     tellArrivalOverCommitted(telling, kept);
@@ -127,7 +132,7 @@ void Commands::tellCommittedDeleted(const Telling& telling, Index from, Index la
             deleted.push_back({each->first.first, each->second.entry});
         }
     }
-    if (StoryStep* crash = telling.actionStep(); crash && isCrash(telling) && !deleted.empty())
+    if (StoryStep* crash = telling.actionStep(); crash && isLossOfDisk(telling) && !deleted.empty())
         crash->text.next.insert(crash->text.next.begin(),
                                 {QT_TRANSLATE_NOOP("text", "%1 loses %2, which it had reported as stored."),
                                  {telling.name(), commandNames(deleted)}});
@@ -156,7 +161,7 @@ void Commands::tellArrivalOverCommitted(const Telling& telling, Index kept) {
     // In a sound run, this is a leader that has been replaced without knowing it.
     addSentences(text,
                  {telling.isSound
-                      ? QT_TRANSLATE_NOOP("text", "%1 can never commit that: index %2 has another, committed entry.")
+                      ? QT_TRANSLATE_NOOP("text", "%1 can never commit that: another entry is committed in its place.")
                       : QT_TRANSLATE_NOOP("text", "%1 stores it as entry %2, although another entry %2 is committed."),
                   {telling.name(), number(last)}});
     telling.tell(telling.isSound ? StoryKind::lost : StoryKind::command, std::move(text), {telling.host->id()},
@@ -408,9 +413,9 @@ static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>
             std::count(commands.begin(), commands.end(), entry) > 0) {
             // Two commands with the same words would be taken for one.
             const IndexedEntry named = hasDuplicates(commands) ? IndexedEntry{index} : entry;
-            const std::vector<std::string> words{
-                commandNames({named}, Place::atBeginning), shortened(printable(command->key), 24),
-                shortened(printable(*value), 24), shortened(printable(command->value), 24)};
+            const std::vector<std::string> words{commandNames({named}, Place::atBeginning),
+                                                 shortened(printable(command->key), 24), valueName(*value),
+                                                 valueName(command->value)};
             addSentences(text, {*value == command->expected.text()
                                     ? QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.")
                                     : QT_TRANSLATE_NOOP("text", "%1 fails, because %2 is %3 by then."),

@@ -197,8 +197,12 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     if (deposed.size() > 1 && std::all_of(parts.begin(), parts.end(),
                                           [](const StoryStep& each) { return each.text.source == kHearsOfTermFrom; }))
         parts = {{.text = {kHearOfHigherTerm, {serverNames(deposed, names)}}}};
-    for (const StoryStep& step : parts)
+    for (StoryStep& step : parts) {
+        // The picture shows the message that repairs the log, and not that request.
+        if (step.text.source == kHearsOfTermLate && !repaired.empty())
+            step.text.source = kHearsOfTerm;
         addSentences(all.text, step.text);
+    }
     for (const StoryStep& step : run) {
         if (step.kind == Kind::caughtUp && repaired.size() == 1)
             addSentences(all.text, all.text.empty() ? step.text : afterOtherSentences(step.text));
@@ -207,6 +211,8 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
     if (const std::string commands = givenUpByAll(run); repaired.size() > 1 && lost.empty() && !commands.empty())
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They gave up %1."), {commands}});
+    if (repaired.size() > 1 && says(run.back().text, kWaitsForNewEntry))
+        addSentences(all.text, run.back().text.next.back());
     if (lost.size() == 1)
         addSentences(all.text, lost.front().text);
     else if (!lost.empty())
@@ -246,6 +252,37 @@ Steps withLastMessagesAsOne(const Steps& steps, const Cluster& names, const IsPi
         all.text.arguments.front() = serverNames(serversOf(all), names);
         return all;
     });
+}
+
+/// That an entry of an earlier term waits is said once for each leader: by its own step, or else by a catch-up.
+void tellWaitOnce(Steps& steps) {
+    const auto isLeader = [](const StoryStep& each) { return each.kind == Kind::leader; };
+    for (auto first = steps.begin(); first != steps.end();) {
+        const auto end = std::find_if(std::next(first), steps.end(), isLeader);
+        bool isTold = std::any_of(first, end, [](const StoryStep& each) { return says(each.text, kOfEarlierTerm); });
+        for (; first != end; ++first) {
+            if (says(first->text, kWaitsForNewEntry) && std::exchange(isTold, true))
+                std::erase_if(first->text.next, [](const Text& each) { return each.source == kWaitsForNewEntry; });
+        }
+    }
+}
+
+/// Leaves out the parts of a repair that another step covers: a late message before the catch-up that names the same
+/// entries, and the last server of a repair if it only comes between a command and its commit.
+Steps withoutRepeatedRepairs(const Steps& steps, const IsPinned& isPinned) {
+    Steps result;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const StoryStep& step = steps[i];
+        const StoryStep* next = i + 1 < steps.size() ? &steps[i + 1] : nullptr;
+        const bool isCovered =
+            next && step.text.source == kLastMessage && next->kind == Kind::caughtUp && next->servers == step.servers;
+        const bool isStraggler = next && i > 1 && step.kind == Kind::caughtUp && step.text.next.empty() &&
+                                 steps[i - 2].kind == Kind::caughtUp && isArrival(steps[i - 1]) &&
+                                 next->kind == Kind::committed;
+        if ((!isCovered && !isStraggler) || isPinned(step.event))
+            result.push_back(step);
+    }
+    return result;
 }
 
 // ---- Sentences.
@@ -318,7 +355,7 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
             addSentences(text, QT_TRANSLATE_NOOP("text", "Random timeouts have broken the tie."));
         // The step of the read says the same in plain words.
         if (steps[i].kind == Kind::violation && i > 0 && steps[i - 1].kind == Kind::read &&
-            steps[i - 1].event == steps[i].event && !steps[i - 1].text.next.empty())
+            steps[i - 1].event == steps[i].event && steps[i - 1].text.next.size() > (says(text, kReadMisses) ? 1U : 0U))
             text.next.clear();
     }
     return steps;
@@ -401,9 +438,10 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     foldRoutineEndsOfJoint(steps, isPinned);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);
-    steps = withLastMessagesAsOne(withLaterLeadersAsOne(steps), end, isPinned);
-    steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutShortWaits(steps, isPinned), end)));
+    steps = withoutShortWaits(withLastMessagesAsOne(withLaterLeadersAsOne(steps), end, isPinned), isPinned);
+    steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutRepeatedRepairs(steps, isPinned), end)));
     steps = withOneStepPerEvent(withActionsMerged(withRepairsAsOne(steps, end), end, isPinned));
+    tellWaitOnce(steps);
     nameShutdowns(steps);
     if (end.timing().electionTimers == TimerMode::automatic)
         nameEarlyTimeouts(steps);

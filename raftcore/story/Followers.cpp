@@ -243,6 +243,24 @@ void Followers::observeLeader(const Telling& telling) {
     }
 }
 
+/// Why the last entry of a follower that has caught up stays uncommitted on a majority. Empty if it does not.
+static Text waitingEntryText(const Telling& telling) {
+    const ServerState& state = telling.state();
+    const Log& log = state.persistent.log;
+    const Index last = log.lastIndex();
+    if (!telling.isSound || !log.has(last) || !log.at(last).command() || !log.at(last).command()->isNamed() ||
+        log.lastTerm() == state.persistent.currentTerm || last <= telling.cluster.committed().lastIndex())
+        return {};
+    ServerSet holders;
+    for (const Host& host : telling.cluster.hosts()) {
+        if (endAlike(host.server.state().persistent.log, log))
+            holders.insert(host.id());
+    }
+    if (!state.configuration.isMajority(holders))
+        return {};
+    return {kWaitsForNewEntry, {commandNames({{last, log.at(last)}})}};
+}
+
 void Followers::checkCaughtUp(const Telling& telling) {
     const Log& log = telling.state().persistent.log;
     const ServerId leader = telling.sender();
@@ -273,6 +291,7 @@ void Followers::checkCaughtUp(const Telling& telling) {
         addSentences(text, {kLearnerDoesNotCount, {telling.name()}});
     if (!repair.gaveUp.empty())
         addSentences(text, {kGaveUp, {telling.name(), commandNamesBeside(repair.gaveUp, got)}});
+    addSentences(text, waitingEntryText(telling));
     telling.tell(StoryKind::caughtUp, std::move(text), {telling.host->id()}, got);
 }
 

@@ -11,7 +11,7 @@ namespace raft::story {
 inline constexpr const char* kBeginsJoint =
     QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration, with the old voters %2 and the new voters %3.");
 inline constexpr const char* kNeedsBothMajorities =
-    QT_TRANSLATE_NOOP("text", "Its entry “old+new” needs a majority of the old voters and a majority of the new.");
+    QT_TRANSLATE_NOOP("text", "Its entry in the log needs a majority of the old voters and a majority of the new.");
 inline constexpr const char* kFirstLearner =
     QT_TRANSLATE_NOOP("text", "%1 first gets the log as a learner, without a vote.");
 inline constexpr const char* kFirstLearners =

@@ -3,6 +3,9 @@
 
 namespace raft::story {
 
+/// The most characters of a key or a value.
+static constexpr std::size_t kLongest = 24;
+
 std::string enumerated(const std::vector<std::string>& names) {
     std::string text;
     for (std::size_t i = 0; i < names.size(); ++i) {
@@ -26,8 +29,16 @@ std::string serverNames(const ServerSet& servers, const Cluster& cluster) {
     return enumerated(names);
 }
 
+static std::string inQuotes(const std::string& words) {
+    return asWords(QT_TRANSLATE_NOOP("text", "“")) + words + asWords(QT_TRANSLATE_NOOP("text", "”"));
+}
+
+std::string valueName(const std::string& value) {
+    const std::string name = shortened(printable(value), kLongest);
+    return name.find_first_not_of("-.0123456789") == std::string::npos ? name : inQuotes(name);
+}
+
 static std::string commandName(const IndexedEntry& placed, Place place) {
-    constexpr std::size_t kLongest = 24;
     const Command* command = placed.entry.command();
     if (!command || !command->isNamed())
         //: Before the index of an entry
@@ -36,8 +47,7 @@ static std::string commandName(const IndexedEntry& placed, Place place) {
                number(placed.index);
     if (command->kind == CommandKind::set)
         return shortened(printable(command->key), kLongest) + "=" + shortened(printable(command->value), kLongest);
-    return asWords(QT_TRANSLATE_NOOP("text", "“")) + shortened(printable(command->text()), 2 * kLongest) +
-           asWords(QT_TRANSLATE_NOOP("text", "”"));
+    return inQuotes(shortened(printable(command->text()), 2 * kLongest));
 }
 
 std::string commandNames(const std::vector<IndexedEntry>& commands, Place place) {

@@ -32,9 +32,9 @@ inline constexpr const char* kSplitsIntoGroups = QT_TRANSLATE_NOOP("text", "The 
 inline constexpr const char* kJoinsSides = QT_TRANSLATE_NOOP("text", "The network changes, and joins %1 on one side.");
 inline constexpr const char* kHeals = QT_TRANSLATE_NOOP("text", "The network heals.");
 inline constexpr const char* kLastMessage =
-    QT_TRANSLATE_NOOP("text", "%1 gets %3 from a message that %2 sent before its crash.");
+    QT_TRANSLATE_NOOP("text", "%1 gets %3 from a message that %2 sent before it stopped.");
 inline constexpr const char* kLastMessages =
-    QT_TRANSLATE_NOOP("text", "%1 get %3 from messages that %2 sent before its crash.");
+    QT_TRANSLATE_NOOP("text", "%1 get %3 from messages that %2 sent before it stopped.");
 inline constexpr const char* kReadThroughLog = QT_TRANSLATE_NOOP("text", "This read went through the log.");
 inline constexpr const char* kTimerRunsOutEarly = QT_TRANSLATE_NOOP("text", "The election timer of %1 runs out early.");
 inline constexpr const char* kLearnerDoesNotCount = QT_TRANSLATE_NOOP("text", "The learner %1 does not count.");
@@ -129,6 +129,10 @@ inline constexpr const char* kCannotCommit =
     QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 servers it cannot commit.");
 inline constexpr const char* kOfEarlierTerm =
     QT_TRANSLATE_NOOP("text", "%1 of %2 servers hold %3, but it is from an earlier term.");
+inline constexpr const char* kWaitsForNewEntry = QT_TRANSLATE_NOOP(
+    "text", "A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.");
+inline constexpr const char* kReadMisses =
+    QT_TRANSLATE_NOOP("text", "%1 was committed, but the read does not return it.");
 inline constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
 inline constexpr const char* kHasNoAnswer = QT_TRANSLATE_NOOP("text", "The client gets no answer.");
 inline constexpr const char* kAppendsDuplicate =
@@ -178,7 +182,11 @@ enum class Place : std::uint8_t { within, atBeginning };
 /// "x=1, x=2 and “del y”", or "7 commands". An entry whose command is not known is "entry 3".
 std::string commandNames(const std::vector<IndexedEntry>& commands, Place place = Place::within);
 
-/// The same with their term, if that is all that tells one of them from one of the `others`: "x=1 of term 2".
+/// A value by itself. A word stands in quotes, or it would read as a part of the sentence.
+std::string valueName(const std::string& value);
+
+/// The names of commands with their term, if that is all that tells one of them from one of the `others`: "x=1 of term
+/// 2".
 std::string commandNamesBeside(const std::vector<IndexedEntry>& commands, const std::vector<IndexedEntry>& others,
                                Place place = Place::within);
 

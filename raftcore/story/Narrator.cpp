@@ -70,6 +70,26 @@ static Text clashText(const Violation& violation, const Cluster& cluster) {
     return {QT_TRANSLATE_NOOP("text", "%1 has applied %2 where %3 has applied %4."), words};
 }
 
+/// Names the last committed write that the read of this event has not returned. Empty if there is none.
+static Text missedWriteText(const Violation& violation, const Telling& telling) {
+    const auto isRead = [](const Request& each) {
+        return each.command->kind == CommandKind::get && each.status == RequestStatus::answered;
+    };
+    const auto read = std::find_if(telling.event.requests.begin(), telling.event.requests.end(), isRead);
+    if (violation.property != Property::linearizability || read == telling.event.requests.end())
+        return {};
+    const Log& log = telling.cluster.committed();
+    for (Index index = log.lastIndex(); log.has(index); --index) {
+        const Command* command = log.at(index).command();
+        if (!command || command->key != read->command->key || command->kind == CommandKind::get)
+            continue;
+        if (command->kind != CommandKind::set || command->value == read->result.value.text())
+            break;
+        return {kReadMisses, {commandNames({{index, log.at(index)}})}};
+    }
+    return {};
+}
+
 void Narrator::tellViolations(const Telling& telling, const Safety& safety) {
     for (; hasViolation(safety); ++violations_) {
         const Violation& each = safety.violations()[violations_];
@@ -91,6 +111,8 @@ void Narrator::tellViolations(const Telling& telling, const Safety& safety) {
                                  commandNames({{each.index, committed.at(each.index)}}, Place::atBeginning)}});
         } else if (Text clash = clashText(each, telling.cluster); !clash.empty()) {
             addSentences(text, std::move(clash));
+        } else if (Text missed = missedWriteText(each, telling); !missed.empty()) {
+            addSentences(text, std::move(missed));
         } else {
             addSentences(text, each.text);
             text.next.emplace_back(kFullStop);
@@ -342,7 +364,7 @@ void Narrator::observeAction(const Telling& telling) {
                                  {serverNames(removed, telling.cluster)}));
         addSentences(step->text, isHarmless ? deafFollowerText(telling) : Text());
         step->isMinor = false;
-    } else if (changesLinks && !step->isMinor) {
+    } else if (changesLinks && !step->isMinor && step->text.source != kLosesDisk) {
         addSentences(step->text, lastingTroubleText(telling.cluster, now, isFault, isReplaceable_));
         addSentences(step->text, stillCutOffText(telling, now));
     } else if (changesLinks && now == Prospect::leaderHasMajority) {

@@ -57,7 +57,7 @@ static int importanceOf(const StoryStep& step) {
         return importanceOf(Kind::committed);
     // Without these, what follows looks like a fault of the program.
     if (step.text.source == kAsksThoughRemoved || step.text.source == kOfEarlierTerm ||
-        says(step.text, kLeadsWithoutVote))
+        says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);
     // Such a rule is at work only because somebody has set it up.
     if (step.kind == Kind::detail && step.text.source != kOldLeaderRefused)

@@ -176,7 +176,7 @@ static Text leaderText(const Cluster& cluster, const Host& leader) {
     Text text(QT_TRANSLATE_NOOP("text", "%1 leads term %2, and %3 is %4."), {name, term});
     leader.store.keys().forEach([&text](const std::string& key, const std::string& value) {
         text.arguments.push_back(shortened(printable(key), 24));
-        text.arguments.push_back(shortened(printable(value), 24));
+        text.arguments.push_back(valueName(value));
     });
     return text;
 }

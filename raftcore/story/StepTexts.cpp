@@ -142,9 +142,10 @@ Text shortestTextOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
     // A leader that has removed itself steps down with the commit.
     if (step.kind == Kind::lost || says(step.text, kCountsAtOnce) || says(step.text, kAppendsDuplicate) ||
-        says(step.text, kExecutedAgain) || text.source == kAsksThroughLog || text.source == kLosesQuorum ||
-        (text.source == kChangeCommitted && says(step.text, kIsNoVoter)) || text.source == kGoesOn ||
-        text.source == kGoesOnLong || std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
+        says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) || text.source == kAsksThroughLog ||
+        text.source == kLosesQuorum || (text.source == kChangeCommitted && says(step.text, kIsNoVoter)) ||
+        text.source == kGoesOn || text.source == kGoesOnLong ||
+        std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
         return commitOf(step);
@@ -226,9 +227,17 @@ static bool explainsNext(const StoryStep& step, const StoryStep& next, bool isAl
 
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     const bool isRefusal = step.kind == Kind::command && !step.commands.empty() && step.commands.front().index == 0;
-    const bool isUndone = std::any_of(next.text.next.begin(), next.text.next.end(), bringsMajorityBack);
-    if (isRefusal || step.text.source == kChangeCommitted ||
-        (isAlone && (step.text.source == kSeveralCrash || isUndone)))
+    // The picture has its majority back, so the loss is told as something past.
+    if (const auto back = std::find_if(next.text.next.begin(), next.text.next.end(), bringsMajorityBack);
+        isAlone && step.kind == Kind::action && back != next.text.next.end()) {
+        Text text = shortestTextOf(step);
+        addSentences(text,
+                     {back->source == kCanElectAgain ? QT_TRANSLATE_NOOP("text", "For a while, nobody can be elected.")
+                                                     : QT_TRANSLATE_NOOP("text", "For a while, %1 cannot commit."),
+                      back->arguments});
+        return text;
+    }
+    if (isRefusal || step.text.source == kChangeCommitted || (isAlone && step.text.source == kSeveralCrash))
         return briefTextOf(step);
     // Nothing else says what that entry is.
     if (says(step.text, kNeedsBothMajorities))

@@ -3,6 +3,7 @@
 
 #include "raftcore/explain/Majorities.h"
 #include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/FoldedActions.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/StepTexts.h"
@@ -235,8 +236,9 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "A learner gets the log, but does not count");
     if (const auto refusal = run.saying(story::kHasVoted); refusal != run.steps.end() && !refusal->text.next.empty())
         return QT_TRANSLATE_NOOP("text", "A vote survives a crash");
-    // One server is usually shut down after a handover, and one fault makes it fail. With others, it is only how the
-    // run begins.
+    if (run.says(story::kTransfers) && run.says(story::kIsShutDown) && faults > 0)
+        return QT_TRANSLATE_NOOP("text", "A handover and a planned shutdown under faults");
+    // One fault makes a handover fail. With others, it is only how the run begins.
     if (run.says(story::kTransfers))
         return faults > (run.says(story::kCrashes) || run.says(story::kGivesUpTransfer) ? 1 : 0)
                    ? titleOfFaults(actions)
@@ -309,7 +311,7 @@ static bool hasOnlyOneCut(const std::vector<Action>& actions) {
            std::find_if(actions.begin(), actions.end(), disturbs)->is<action::Cut>();
 }
 
-/// It is no fault to shut down a server that is not a member.
+/// It is no fault to shut down a server that is not a member, or that has handed over.
 static std::vector<Action> withoutShutdowns(std::vector<Action> actions, const std::vector<StoryStep>& steps) {
     for (const StoryStep& step : steps) {
         const auto stopsIt = [&step](const Action& each) {
@@ -324,9 +326,8 @@ static std::vector<Action> withoutShutdowns(std::vector<Action> actions, const s
     return actions;
 }
 
-Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& done) {
+static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<Action>& actions) {
     const Search run{steps};
-    const std::vector<Action> actions = withoutShutdowns(done, steps);
     if (Text title = titleOfRareThings(run, actions); !title.empty())
         return title;
     const auto isFault = [](const StoryStep& each) { return each.kind == StoryKind::action && !each.isMinor; };
@@ -383,6 +384,11 @@ Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& don
         return titleOfOneTerm(run);
     const Text title = titleOfChange({leading, nextLeader});
     return title.empty() ? titleOfFaults(actions) : title;
+}
+
+Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
+    story::nameShutdowns(steps);
+    return titleOfStory(steps, withoutShutdowns(actions, steps));
 }
 
 } // namespace raft

@@ -7,6 +7,6 @@
 namespace raft {
 
 /// What a story is about, as a heading, given what was done in its run. Empty if nothing in it stands out.
-Text titleOf(const std::vector<StoryStep>& steps, const std::vector<Action>& actions);
+Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions);
 
 } // namespace raft

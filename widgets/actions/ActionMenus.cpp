@@ -242,6 +242,12 @@ void ActionMenus::fillSettings(QMenu& menu, raft::ServerId server) {
 void ActionMenus::addReads(QMenu& menu, const raft::Host& host) {
     constexpr std::size_t kMostKeys = 12;
     std::vector<std::string> keys = scene::firstKeys(host, kMostKeys);
+    // After a restart, the store is empty until the server has applied its log again.
+    const raft::Log& log = host.server.state().persistent.log;
+    for (raft::Index index = log.lastIndex(); keys.empty() && log.has(index); --index) {
+        if (const raft::Command* command = log.at(index).command(); command && !command->key.empty())
+            keys.push_back(command->key);
+    }
     if (keys.empty())
         keys.emplace_back("x");
     using raft::ReadMode;

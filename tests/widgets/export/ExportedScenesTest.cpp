@@ -98,8 +98,8 @@ TEST_F(StepsOfExports, ACompareAndSetThatFailsIsTold) {
             {"at": 200, "do": "submit", "server": 3, "command": "cas lock free ann"},
             {"do": "submit", "server": 3, "command": "cas lock free bob"}], "ends": {"main": 60}})")
              .value());
-    EXPECT_TRUE(has(texts(), "free ann” is committed. It succeeds, so lock is now ann.")) << raft::listOf(texts());
-    EXPECT_TRUE(has(texts(), "fails, because lock is ann by then."));
+    EXPECT_TRUE(has(texts(), "free ann” is committed. It succeeds, so lock is now “ann”.")) << raft::listOf(texts());
+    EXPECT_TRUE(has(texts(), "fails, because lock is “ann” by then."));
 }
 
 TEST_F(StepsOfExports, ARewordedFirstStepStaysWhileItsCommandTravels) {
@@ -180,14 +180,15 @@ TEST_F(StepsOfExports, ASlowDiskIsNamedWhenACommitWaitsForIt) {
     EXPECT_TRUE(stepWith("x=2 is committed").text.ends_with("needed the slow disk of S1."));
 }
 
-TEST_F(StepsOfExports, APausedLeaderHearsALateRequestAndCatchesUp) {
+TEST_F(StepsOfExports, APausedLeaderStepsDownAndCatchesUp) {
     open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3}, "actions": [
             {"do": "timeout", "server": 3}, {"at": 100, "do": "pause", "server": 3},
             {"at": 900, "do": "submit", "server": "leader", "command": "set x 1"}, {"at": 1000, "do": "resume", "server": 3},
             {"at": 1200, "do": "expect", "server": 3, "commitIndex": 1}]})")
              .value());
 
-    EXPECT_TRUE(has(texts(StepsFor::figure), "from a late request for its vote")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S3 hears of term 2, and steps down. It catches up"))
+        << raft::listOf(texts(), "\n");
     EXPECT_TRUE(texts(StepsFor::figure).back().ends_with("catches up: it gets x=1."));
 }
 

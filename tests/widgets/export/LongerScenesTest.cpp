@@ -74,7 +74,7 @@ TEST_F(LongerScenes, ACatchUpAtTheEndSaysWhatHasSurvived) {
 
 TEST_F(LongerScenes, MessagesForAPausedServerAreSaidToWait) {
     actPausedLastCopy();
-    EXPECT_TRUE(has({stepWith("S2 runs again").text}, "Messages of a higher term have waited for it."));
+    EXPECT_TRUE(has({stepWith("S2 runs again").text}, "Messages from a later term wait in its queue."));
     const scene::VideoScript video = gif();
     std::size_t waiting = 0;
     for (std::size_t frame = 0; frame < video.frames.size(); frame += 6) {
@@ -108,7 +108,7 @@ TEST_F(LongerScenes, AnEntryFromALeaderThatHasRestartedSinceIsTold) {
            {"do": "submit", "server": 3, "command": "grade=A"}, {"at": 488.258, "do": "stop", "server": 3},
            {"at": 492.993, "do": "restart", "server": 1}, {"do": "restart", "server": 3})",
         57);
-    EXPECT_TRUE(has(texts(), "S1 gets grade=A from a message that S3 sent before its crash."));
+    EXPECT_TRUE(has(texts(), "S1 gets grade=A from a message that S3 sent before it stopped."));
 }
 
 TEST_F(LongerScenes, ANarrowPanelSaysWhyALargeSideHasNoMajority) {
@@ -288,7 +288,7 @@ TEST_F(LongerScenes, EntriesThatHaveWaitedAtPausedServersAreTold) {
            {"do": "resume", "server": 2})",
         60, 3);
     EXPECT_TRUE(has(texts(), "S1 and S2 are paused."));
-    EXPECT_TRUE(has(texts(), "S1 and S2 get x=1 from messages that S3 sent before its crash."))
+    EXPECT_TRUE(has(texts(), "S1 and S2 get x=1 from messages that S3 sent before it stopped."))
         << raft::listOf(texts(), "\n");
 }
 
@@ -326,6 +326,92 @@ TEST_F(LongerScenes, AHealingIsNotInTimeIfATimeoutFollowsAtOnce) {
     EXPECT_FALSE(has(texts(), "in time"));
     EXPECT_TRUE(has(texts(), "its next heartbeat will come too late"));
     EXPECT_EQ(source_->title(), "A higher term makes the leader step down");
+}
+
+TEST_F(LongerScenes, AnOldEntryOnAMajorityIsSaidToWaitEvenIfANewOneComesSoon) {
+    act(R"({"event": 21, "time": 244198, "do": "partition", "groups": [[2, 3]]},
+           {"event": 22, "time": 244198, "do": "submit", "server": "leader", "command": "set paid yes"},
+           {"event": 37, "time": 303998, "do": "stop", "server": 3},
+           {"event": 38, "time": 303998, "do": "healAll"},
+           {"event": 39, "time": 303998, "do": "timeout", "server": 2},
+           {"event": 57, "time": 351380, "do": "submit", "server": "leader", "command": "set ship yes"})",
+        80, 5);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "A majority now holds paid=yes, but it is from an earlier term"));
+        EXPECT_FALSE(has(told, "it got paid=yes and ship=yes")) << "the last server of that repair is no news";
+    }
+}
+
+TEST_F(LongerScenes, APanelTellsAsPastThatAMajorityWasMissing) {
+    act(R"({"event": 27, "time": 404093, "do": "stop", "server": 1},
+           {"event": 28, "time": 404093, "do": "submit", "server": "leader", "command": "set seat ann"},
+           {"event": 44, "time": 521466, "do": "stop", "server": 3},
+           {"event": 45, "time": 521466, "do": "restart", "server": 1},
+           {"event": 46, "time": 521466, "do": "timeout", "server": 1})",
+        69, 3);
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S3 crashes. For a while, nobody can be elected. S1 restarts."));
+}
+
+TEST_F(LongerScenes, AShutdownAfterAHandoverIsNowhereACrash) {
+    act(R"({"event": 27, "time": 404707, "do": "pause", "server": 1},
+           {"event": 32, "time": 446750, "do": "submit", "server": "leader", "command": "set cfg v2"},
+           {"event": 45, "time": 538213, "do": "setOptions", "leadershipTransfer": true},
+           {"event": 46, "time": 538213, "do": "transfer", "to": 2},
+           {"event": 69, "time": 738479, "do": "stop", "server": 3},
+           {"event": 90, "time": 1076736, "do": "submit", "server": "leader", "command": "set cfg v3"},
+           {"event": 108, "time": 1321612, "do": "resume", "server": 1})",
+        181, 3);
+    EXPECT_EQ(source_->title(), "A handover and a planned shutdown under faults");
+    EXPECT_FALSE(has(texts(), "crash"));
+    EXPECT_FALSE(has(texts(), "sent before it stopped")) << "the catch-up names that entry";
+}
+
+TEST_F(LongerScenes, SeveralMessagesForAPausedServerShareOneLabel) {
+    act(R"({"event": 27, "time": 404707, "do": "pause", "server": 1},
+           {"event": 32, "time": 446750, "do": "submit", "server": "leader", "command": "set cfg v2"},
+           {"event": 45, "time": 538213, "do": "setOptions", "leadershipTransfer": true},
+           {"event": 46, "time": 538213, "do": "transfer", "to": 2},
+           {"event": 69, "time": 738479, "do": "stop", "server": 3},
+           {"event": 90, "time": 1076736, "do": "submit", "server": "leader", "command": "set cfg v3"},
+           {"event": 108, "time": 1321612, "do": "resume", "server": 1})",
+        181, 3);
+    const scene::VideoScript video = gif();
+    std::set<std::ptrdiff_t> labels;
+    for (std::size_t frame = 0; frame < video.frames.size(); frame += 12)
+        labels.insert(std::ranges::count(
+            wordsOn(source_->frame(video, frame, source_->look({960, 540}, {scene::Part::stage}))), "waits"));
+    EXPECT_EQ(labels, (std::set<std::ptrdiff_t>{0, 1}));
+}
+
+TEST_F(LongerScenes, AWriteThatALostDiskTakesAlongIsNamed) {
+    act(R"({"event": 29, "time": 415160, "do": "submit", "server": "leader", "command": "set bal 100"},
+           {"event": 52, "time": 560211, "do": "stop", "server": 1},
+           {"event": 60, "time": 646133, "do": "submit", "server": "leader", "command": "set bal 40"},
+           {"event": 76, "time": 790852, "do": "stop", "server": 2},
+           {"event": 77, "time": 790852, "do": "disk", "server": 2, "state": "lost"},
+           {"event": 83, "time": 879314, "do": "stop", "server": 3},
+           {"event": 84, "time": 879314, "do": "restart", "server": 1},
+           {"event": 85, "time": 1018723, "do": "restart", "server": 2},
+           {"event": 90, "time": 1079330, "do": "read", "key": "bal", "server": 1, "mode": "log"})",
+        102, 3);
+    EXPECT_TRUE(has(texts(), "It loses bal=100 and bal=40, which it had reported as stored."));
+    EXPECT_TRUE(has({texts().back()}, "bal=40 was committed, but the read does not return it."));
+}
+
+TEST_F(LongerScenes, ASentenceNamesOnlyWhatItsPictureShows) {
+    act(R"({"event": 22, "time": 351340, "do": "pause", "server": 3},
+           {"event": 40, "time": 685107, "do": "submit", "server": "leader", "command": "set lock new"},
+           {"event": 59, "time": 852478, "do": "resume", "server": 3},
+           {"event": 60, "time": 852478, "do": "submit", "server": 3, "command": "set lock old"})",
+        112, 3);
+    EXPECT_FALSE(has(texts(), "index")) << "the ring has none";
+    EXPECT_FALSE(has(texts(), "late request")) << "its picture shows the repair";
+    EXPECT_TRUE(has(texts(), "and lock is “new”."));
+}
+
+TEST_F(LongerScenes, APausedLeaderThatHasMissedNoEntryHearsALateRequest) {
+    act(R"({"at": 300, "do": "pause", "server": 3}, {"at": 900, "do": "resume", "server": 3})", 110);
+    EXPECT_TRUE(has(texts(), "from a late request for its vote")) << raft::listOf(texts(), "\n");
 }
 
 } // namespace raftarium

@@ -317,7 +317,7 @@ TEST_F(MixedScenes, EntriesFromADeadLeaderAreToldWhenTheyArrive) {
     act(R"({"at": 305.944, "do": "stop", "server": 1}, {"do": "submit", "server": 3, "command": "x=1"},
            {"at": 439.149, "do": "stop", "server": 3}, {"do": "restart", "server": 1})",
         58);
-    EXPECT_TRUE(has(texts(), "S1 gets x=1 from a message that S3 sent before its crash."));
+    EXPECT_TRUE(has(texts(), "S1 gets x=1 from a message that S3 sent before it stopped."));
     EXPECT_FALSE(has(texts(), "caught up")) << raft::listOf(texts(), "\n");
 }
 

@@ -319,6 +319,18 @@ TEST_F(ProtocolTest, EveryWayOfReadingIsInTheMenuForKnownAndForOtherKeys) {
     }
 }
 
+TEST_F(ProtocolTest, ARestartedServerOffersAKeyFromItsLog) {
+    const raft::ServerId server = openReading(true);
+    ASSERT_TRUE(session().act(raft::action::Stop{server}));
+    ASSERT_TRUE(session().act(raft::action::Restart{server}));
+    QMenu* menu = menuOf(scene::serverId(server));
+    ASSERT_NE(menu, nullptr);
+
+    const QList<QAction*> reads = entryOf(*menu, QString("Read from S%1").arg(server))->menu()->actions();
+    EXPECT_TRUE(std::ranges::any_of(reads, [](const QAction* each) { return each->text().startsWith("k"); }));
+    menu->close();
+}
+
 TEST_F(ProtocolTest, AWayOfReadingThatIsOffIsDisabledAndSaysWhy) {
     const raft::ServerId leader = openReading(false);
     QMenu* menu = menuOf(scene::serverId(leader));

@@ -150,7 +150,8 @@ void ExportChoices::listMoments() {
     }
     std::ranges::stable_sort(moments_, {}, [](const ListedMoment& each) { return each.place.events; });
     add(QStringLiteral("present"), tr("This moment"), session_.events());
-    add(QStringLiteral("end"), tr("End"), session_.shown());
+    // It has no time, because a story goes on to its outcome.
+    moments_.push_back({QStringLiteral("end"), tr("End"), {session_.shown()}, {session_.shown()}});
 }
 
 // ---- The state.
