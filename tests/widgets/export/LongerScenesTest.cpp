@@ -28,6 +28,16 @@ protected:
                {"at": 700, "do": "resume", "server": 2})",
             160, 4, R"({"jointConsensus": true})");
     }
+    void actShutdownBesidePause() {
+        act(R"({"event": 27, "time": 404707, "do": "pause", "server": 1},
+           {"event": 32, "time": 446750, "do": "submit", "server": "leader", "command": "set cfg v2"},
+           {"event": 45, "time": 538213, "do": "setOptions", "leadershipTransfer": true},
+           {"event": 46, "time": 538213, "do": "transfer", "to": 2},
+           {"event": 69, "time": 738479, "do": "stop", "server": 3},
+           {"event": 90, "time": 1076736, "do": "submit", "server": "leader", "command": "set cfg v3"},
+           {"event": 108, "time": 1321612, "do": "resume", "server": 1})",
+            181, 3);
+    }
     /// All that is written in a sheet.
     static Texts wordsOn(const scene::Sheet& sheet) {
         Texts written;
@@ -353,28 +363,14 @@ TEST_F(LongerScenes, APanelTellsAsPastThatAMajorityWasMissing) {
 }
 
 TEST_F(LongerScenes, AShutdownAfterAHandoverIsNowhereACrash) {
-    act(R"({"event": 27, "time": 404707, "do": "pause", "server": 1},
-           {"event": 32, "time": 446750, "do": "submit", "server": "leader", "command": "set cfg v2"},
-           {"event": 45, "time": 538213, "do": "setOptions", "leadershipTransfer": true},
-           {"event": 46, "time": 538213, "do": "transfer", "to": 2},
-           {"event": 69, "time": 738479, "do": "stop", "server": 3},
-           {"event": 90, "time": 1076736, "do": "submit", "server": "leader", "command": "set cfg v3"},
-           {"event": 108, "time": 1321612, "do": "resume", "server": 1})",
-        181, 3);
+    actShutdownBesidePause();
     EXPECT_EQ(source_->title(), "A handover and a planned shutdown under faults");
     EXPECT_FALSE(has(texts(), "crash"));
     EXPECT_FALSE(has(texts(), "sent before it stopped")) << "the catch-up names that entry";
 }
 
 TEST_F(LongerScenes, SeveralMessagesForAPausedServerShareOneLabel) {
-    act(R"({"event": 27, "time": 404707, "do": "pause", "server": 1},
-           {"event": 32, "time": 446750, "do": "submit", "server": "leader", "command": "set cfg v2"},
-           {"event": 45, "time": 538213, "do": "setOptions", "leadershipTransfer": true},
-           {"event": 46, "time": 538213, "do": "transfer", "to": 2},
-           {"event": 69, "time": 738479, "do": "stop", "server": 3},
-           {"event": 90, "time": 1076736, "do": "submit", "server": "leader", "command": "set cfg v3"},
-           {"event": 108, "time": 1321612, "do": "resume", "server": 1})",
-        181, 3);
+    actShutdownBesidePause();
     const scene::VideoScript video = gif();
     std::set<std::ptrdiff_t> labels;
     for (std::size_t frame = 0; frame < video.frames.size(); frame += 12)
@@ -412,6 +408,19 @@ TEST_F(LongerScenes, ASentenceNamesOnlyWhatItsPictureShows) {
 TEST_F(LongerScenes, APausedLeaderThatHasMissedNoEntryHearsALateRequest) {
     act(R"({"at": 300, "do": "pause", "server": 3}, {"at": 900, "do": "resume", "server": 3})", 110);
     EXPECT_TRUE(has(texts(), "from a late request for its vote")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(LongerScenes, ShortRowsStandInTheMiddleOfAVideoAndStayThere) {
+    actShutdownBesidePause();
+    const scene::VideoScript video = gif();
+    const scene::SheetLook look = source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
+    std::set<double> edges;
+    for (std::size_t frame = 0; frame < video.frames.size(); frame += 12) {
+        const scene::Rect stage = source_->frame(video, frame, look).find(scene::Part::stage)->place;
+        edges.insert(source_->maker().layout({stage.width, stage.height}).rows.value().lanes.x / stage.width);
+    }
+    ASSERT_EQ(edges.size(), 1U);
+    EXPECT_GT(*edges.begin(), 0.05);
 }
 
 } // namespace raftarium

@@ -208,6 +208,20 @@ double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLay
     return canBeWhole ? std::min(wanted, room - logs.least) : widthAt(kTightLane, kBesideFolded);
 }
 
+/// Short logs would leave half of a slide empty, so its rows move to the middle. Only what the whole run needs counts,
+/// so that they stay in one place. `room` is what lanes, discs, labels and notes leave.
+double indentOf(double room, const LogGeometry& logs, const Frame& frame) {
+    // In heights of a cell.
+    constexpr double kWidestCell = 1.5;
+    constexpr double kLargestLetters = 0.25;
+    const StageRoom& kept = frame.options.room;
+    if (!frame.options.isRecording || !frame.options.presentation || kept.servers == 0)
+        return 0;
+    const double letters = std::max(logs.texts.least, kLargestLetters * logs.cell.height);
+    const double cell = std::max(kWidestCell * logs.cell.height, (kept.command + 2) * letters);
+    return std::max(0.0, std::floor((room - static_cast<double>(kept.entries) * cell) / 2));
+}
+
 void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& frame, const Canvas& canvas,
                  StageLayout& layout) {
     // In pixels, and in sizes of the text.
@@ -242,11 +256,12 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
     const double atEase = std::max(widths.least, isAsked ? 0 : kAtEase * widths.ample);
     const double indexes = std::max(needed, ifFits(wantedDetails(frame).indexes(), room - lanes - atEase));
 
-    rows.lanes = {2, area.y, lanes, area.height};
+    const double indent = indentOf(room - lanes - indexes, rows.logs, frame);
+    rows.lanes = {2 + indent, area.y, lanes, area.height};
     rows.laneStep = (lanes - 2 * laneMargin(layout)) / static_cast<double>(std::max<std::size_t>(2, count) - 1);
     rows.labels = {rows.lanes.right() + disc, area.y, rows.labels.width, area.height};
     rows.logs.cells.x = std::min(rows.labels.right(), area.right() - 1);
-    rows.logs.cells.width = std::max(1.0, room - lanes - indexes);
+    rows.logs.cells.width = std::max(1.0, room - indent - lanes - indexes);
     fitColumns(rows.logs, logs, frame, canvas.measure);
     // What is said about a log stands next to it.
     const double end =
