@@ -31281,10 +31281,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Auch ein Schreiben ohne Antwort kann noch committet werden</translation>
     </message>
     <message>
-        <source>The logs of %1 do not match, so %2 tries an earlier index.</source>
-        <translation>Die Logs von %1 passen nicht, also versucht %2 einen früheren Index.</translation>
-    </message>
-    <message>
         <source>The vote of %1 decides.</source>
         <translation>Die Stimme von %1 entscheidet.</translation>
     </message>
@@ -31826,12 +31822,40 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Eine Zeit lang kann %1 nichts committen.</translation>
     </message>
     <message>
-        <source>A handover and a planned shutdown under faults</source>
-        <translation>Eine Übergabe und ein geplantes Herunterfahren bei Störungen</translation>
-    </message>
-    <message>
         <source>Its entry in the log needs a majority of the old voters and a majority of the new.</source>
         <translation>Ihr Eintrag im Log braucht eine Mehrheit der alten Wähler und eine Mehrheit der neuen.</translation>
+    </message>
+    <message>
+        <source>Messages of the other servers</source>
+        <translation>Nachrichten der anderen Server</translation>
+    </message>
+    <message>
+        <source>%1 goes down.</source>
+        <translation>%1 fällt aus.</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2, and so gets too few votes in term %3.</source>
+        <translation>%1 hat %2 nicht und bekommt deshalb in Term %3 zu wenige Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 catches up.</source>
+        <translation>%1 holt auf.</translation>
+    </message>
+    <message>
+        <source>A server that can send, but not receive</source>
+        <translation>Ein Server, der senden, aber nicht empfangen kann</translation>
+    </message>
+    <message>
+        <source>A server that can receive, but not send</source>
+        <translation>Ein Server, der empfangen, aber nicht senden kann</translation>
+    </message>
+    <message>
+        <source>A leader hands over before it is shut down</source>
+        <translation>Ein Leader übergibt, bevor er heruntergefahren wird</translation>
+    </message>
+    <message>
+        <source>The logs of %1 do not match the leader&apos;s, so %2 tries an earlier index.</source>
+        <translation>Die Logs von %1 passen nicht zu dem des Leaders, also versucht %2 einen früheren Index.</translation>
     </message>
 </context>
 </TS>

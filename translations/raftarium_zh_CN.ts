@@ -31249,10 +31249,6 @@ Click to go to the event that wrote it.</source>
         <translation>没有得到回复的写入仍可能被提交</translation>
     </message>
     <message>
-        <source>The logs of %1 do not match, so %2 tries an earlier index.</source>
-        <translation>%1 的日志都不匹配，于是 %2 尝试更早的索引。</translation>
-    </message>
-    <message>
         <source>The vote of %1 decides.</source>
         <translation>%1 的选票起了决定作用。</translation>
     </message>
@@ -31794,12 +31790,40 @@ Click to go to the event that wrote it.</source>
         <translation>有一段时间 %1 无法提交。</translation>
     </message>
     <message>
-        <source>A handover and a planned shutdown under faults</source>
-        <translation>故障下的交接与计划停机</translation>
-    </message>
-    <message>
         <source>Its entry in the log needs a majority of the old voters and a majority of the new.</source>
         <translation>它的日志条目需要旧投票成员的多数派和新投票成员的多数派。</translation>
+    </message>
+    <message>
+        <source>Messages of the other servers</source>
+        <translation>其他服务器的消息</translation>
+    </message>
+    <message>
+        <source>%1 goes down.</source>
+        <translation>%1 停机。</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2, and so gets too few votes in term %3.</source>
+        <translation>%1 缺少 %2，所以在任期 %3 得票不足。</translation>
+    </message>
+    <message>
+        <source>%1 catches up.</source>
+        <translation>%1 追上进度。</translation>
+    </message>
+    <message>
+        <source>A server that can send, but not receive</source>
+        <translation>能发送却收不到消息的服务器</translation>
+    </message>
+    <message>
+        <source>A server that can receive, but not send</source>
+        <translation>能接收却发不出消息的服务器</translation>
+    </message>
+    <message>
+        <source>A leader hands over before it is shut down</source>
+        <translation>领导者先交接再停机</translation>
+    </message>
+    <message>
+        <source>The logs of %1 do not match the leader&apos;s, so %2 tries an earlier index.</source>
+        <translation>%1 的日志与领导者的不匹配，所以 %2 尝试更早的索引。</translation>
     </message>
 </context>
 </TS>

@@ -224,7 +224,12 @@ private:
 
     [[nodiscard]] bool tellBlockade(const Blockade& blockade) const {
         const char* sentence = kBlocked[(blockade.from == 0 ? 0U : 2U) + (blockade.to == 0 ? 0U : 1U)];
-        return mention({sentence, {blockedWords(blockade.message), nameOf(blockade.from), nameOf(blockade.to)}},
+        // The commands that the user submits still arrive.
+        const bool isDeaf = !blockade.message && blockade.from == 0 && blockade.to != 0;
+        return mention({sentence,
+                        {isDeaf ? asWords(QT_TRANSLATE_NOOP("text", "Messages of the other servers"))
+                                : blockedWords(blockade.message),
+                         nameOf(blockade.from), nameOf(blockade.to)}},
                        {blockade.from, blockade.to});
     }
 

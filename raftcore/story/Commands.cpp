@@ -31,7 +31,7 @@ Commands::Commands(const Cluster& start) : committed_(start.committed().lastInde
     for (const Host& host : start.hosts()) {
         const Log& log = host.server.state().persistent.log;
         logs_.resize(std::max<std::size_t>(logs_.size(), host.id() + 1));
-        logs_[host.id()] = {log.lastIndex(), log.hash()};
+        logs_[host.id()] = {log.lastIndex(), log.hash(), host.server.state().commitIndex};
         for (Index index = std::max(committed_, log.baseIndex()) + 1; hasWholeLog(host) && index <= log.lastIndex();
              ++index) {
             if (!isCommandEntry(log.at(index)))
@@ -61,11 +61,10 @@ void Commands::observe(const Telling& telling) {
         if (isCrash(telling))
             tellOpenAtCrash(telling);
     }
-    if (const auto& hosts = telling.cluster.hosts(); isCrash(telling) && !telling.cluster.hasGuests())
-        isCommitForgotten_ = isCommitForgotten_ ||
-                             std::all_of(hosts.begin(), hosts.end(), [](const Host& host) { return host.stopped; });
     if (telling.cluster.committed().lastIndex() > committed_)
         commit(telling);
+    if (telling.host && hasWholeLog(*telling.host))
+        logs_[telling.host->id()].commitIndex = telling.state().commitIndex;
     // The last copy can also be on a disk whose write ends, or in a message that is lost.
     if (!orphans_.empty())
         checkCopies(telling);
@@ -81,7 +80,7 @@ void Commands::followLog(const Telling& telling) {
     const Log& log = telling.state().persistent.log;
     if (logs_.size() <= id)
         logs_.resize(id + 1);
-    const LogSeen before = std::exchange(logs_[id], {log.lastIndex(), log.hash()});
+    const LogSeen before = std::exchange(logs_[id], {log.lastIndex(), log.hash(), logs_[id].commitIndex});
     if (before.hash == log.hash() && before.last == log.lastIndex())
         return;
     Index kept = before.last;
@@ -382,7 +381,6 @@ void Commands::commit(const Telling& telling) {
     }
     if (!done.empty())
         tellCommitted(telling, std::move(done), hasOldEntries, since);
-    isCommitForgotten_ = false;
     if (!replaced.empty())
         tellLost(telling, replaced, true);
 }
@@ -426,15 +424,16 @@ static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>
     return text;
 }
 
-/// After a crash of all servers, nobody knows of the earlier commits until the next one.
-static Text commitsLearntAgain(const Telling& telling, Index firstNew) {
+/// A leader that has restarted, or was not told of its predecessor's last commits, learns of them with its own first
+/// one.
+static Text commitsLearntLate(const Telling& telling, Index known, Index firstNew) {
     const Log& log = telling.cluster.committed();
     std::vector<IndexedEntry> earlier;
-    for (Index index = log.baseIndex() + 1; index < firstNew; ++index) {
+    for (Index index = std::max(known, log.baseIndex()) + 1; index < firstNew; ++index) {
         if (isCommandEntry(log.at(index)) && log.at(index).command()->isNamed())
             earlier.push_back({index, log.at(index)});
     }
-    if (earlier.empty() || !telling.host)
+    if (earlier.empty())
         return {};
     return {QT_TRANSLATE_NOOP("text", "Only now does %1 know of the earlier commit of %2, which has survived."),
             {telling.name(), commandNames(earlier)}};
@@ -549,8 +548,9 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
     }
     if (telling.isSound) {
         addSentences(text, roleOfAbsentCopies(telling));
-        if (isCommitForgotten_)
-            addSentences(text, commitsLearntAgain(telling, commands.front().index));
+        if (telling.host && !telling.cluster.hasGuests() && telling.cluster.clients().empty())
+            addSentences(text,
+                         commitsLearntLate(telling, logs_[telling.host->id()].commitIndex, commands.front().index));
         addSentences(text, resultsOfSwaps(telling.cluster.committed(), commands));
     }
     telling.tell(StoryKind::committed, std::move(text), serversWith(telling.host ? telling.host->id() : 0),

@@ -45,10 +45,11 @@ private:
         Index sameAs = 0;
     };
     using Key = std::pair<Index, Term>;
-    /// Where a server's log ended after its last event.
+    /// Where a server's log ended after its last event, and how much of it the server knew to be committed.
     struct LogSeen {
         Index last = 0;
         std::uint64_t hash = 0;
+        Index commitIndex = 0;
     };
 
     void followLog(const Telling& telling);
@@ -75,8 +76,6 @@ private:
     std::map<Key, Open> done_;
     /// True once some links were made slower than others, so that it matters how long a commit takes.
     bool isTimed_ = false;
-    /// Whether all servers have been down at once since the last commit.
-    bool isCommitForgotten_ = false;
     /// By the server's number.
     std::vector<LogSeen> logs_;
     Index committed_ = 0;

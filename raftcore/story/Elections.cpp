@@ -269,9 +269,13 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
               {telling.name(), serverNames(ahead, telling.cluster)});
     const std::vector<IndexedEntry> lacked =
         lackedBy(telling.state().persistent.log, telling.cluster.server(*ahead.begin()).persistent.log);
-    if (!lacked.empty())
-        addSentences(
-            text, {kLacks, {telling.name(), commandNamesBeside(lacked, inPlacesOf(lacked, candidate.persistent.log))}});
+    if (!lacked.empty()) {
+        Text lack(kLacks, {telling.name(), commandNamesBeside(lacked, inPlacesOf(lacked, candidate.persistent.log))});
+        // Beside the picture of a later election, the short form of this step has to name its term.
+        if (candidate.role == Role::candidate)
+            lack.arguments.push_back(number(candidate.persistent.currentTerm));
+        addSentences(text, std::move(lack));
+    }
     // Otherwise the picture would suggest that the longer log wins.
     if (const LogEnd own = endOf(candidate), other = endOf(telling.cluster.server(*ahead.begin()));
         own.index >= other.index && own.term < other.term)

@@ -231,13 +231,21 @@ void keepFewBlockades(Steps& steps) {
 void nameShutdowns(Steps& steps) {
     ServerId leaving = 0;
     bool hasLeft = false;
+    bool isPlanned = false;
     for (StoryStep& step : steps) {
-        if (step.text.source == kCrashes && hasLeft && step.servers.front() == leaving)
+        if (step.text.source == kCrashes && hasLeft && step.servers.front() == leaving) {
             step.text.source = kIsShutDown;
+            isPlanned = true;
+        }
         if (step.kind == Kind::action)
             leaving = step.text.source == kTransfers ? step.servers.front() : 0;
         hasLeft = leaving != 0 &&
                   (step.kind == Kind::stepsDown || step.kind == Kind::leader || (hasLeft && step.kind != Kind::action));
+    }
+    // Nobody knows whether the other stops of such a run are planned too.
+    for (StoryStep& step : steps) {
+        if (step.text.source == kCrashes && isPlanned)
+            step.text.source = kGoesDown;
     }
 }
 

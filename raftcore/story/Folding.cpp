@@ -267,8 +267,17 @@ void tellWaitOnce(Steps& steps) {
     }
 }
 
+/// Whether the last of these steps only ends a repair that was told, after a command or a commit has come between.
+bool endsWithStraggler(StepRun steps) {
+    const auto before = std::find_if(std::next(steps.rbegin()), steps.rend(), [](const StoryStep& each) {
+        return !isArrival(each) && each.kind != Kind::committed;
+    });
+    return steps.back().kind == Kind::caughtUp && steps.back().text.next.empty() && before != steps.rend() &&
+           before != std::next(steps.rbegin()) && before->kind == Kind::caughtUp;
+}
+
 /// Leaves out the parts of a repair that another step covers: a late message before the catch-up that names the same
-/// entries, and the last server of a repair if it only comes between a command and its commit.
+/// entries, and a straggler.
 Steps withoutRepeatedRepairs(const Steps& steps, const IsPinned& isPinned) {
     Steps result;
     for (std::size_t i = 0; i < steps.size(); ++i) {
@@ -276,10 +285,7 @@ Steps withoutRepeatedRepairs(const Steps& steps, const IsPinned& isPinned) {
         const StoryStep* next = i + 1 < steps.size() ? &steps[i + 1] : nullptr;
         const bool isCovered =
             next && step.text.source == kLastMessage && next->kind == Kind::caughtUp && next->servers == step.servers;
-        const bool isStraggler = next && i > 1 && step.kind == Kind::caughtUp && step.text.next.empty() &&
-                                 steps[i - 2].kind == Kind::caughtUp && isArrival(steps[i - 1]) &&
-                                 next->kind == Kind::committed;
-        if ((!isCovered && !isStraggler) || isPinned(step.event))
+        if ((!isCovered && !endsWithStraggler(StepRun(steps).first(i + 1))) || isPinned(step.event))
             result.push_back(step);
     }
     return result;
@@ -324,6 +330,14 @@ bool endsWithSplitVote(StepRun steps) {
     return last != steps.rend() && last->text.source == kVotesSplit;
 }
 
+/// Whether the server that restarts in the first of these steps is said to learn the commits again.
+bool learnsCommitsLater(StepRun steps) {
+    return steps.front().text.source == kRestarts &&
+           std::any_of(steps.begin(), steps.end(), [&steps](const StoryStep& each) {
+               return each.text.source == kLearnsCommits && each.servers == steps.front().servers;
+           });
+}
+
 /// Leaves out what an earlier step has said, and an aside that would stand before the news.
 Steps withShortTexts(Steps steps, const Cluster& end) {
     const bool hasRandomTimeouts = end.timing().electionTimeout.low < end.timing().electionTimeout.high;
@@ -335,7 +349,8 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
         const bool followsAction = i > 0 && steps[i - 1].kind == Kind::action && steps[i - 1].event == steps[i].event;
         if ((areVotersNamed || followsAction) && text.source == kBeginsJoint)
             text.source = kBeginsJointInShort;
-        if (text.next.size() > 1 && (text.next.front().source == kKeptOnDisk || text.next.front().source == kLedBefore))
+        if (text.next.size() > 1 && !learnsCommitsLater(StepRun(steps).subspan(i)) &&
+            (text.next.front().source == kKeptOnDisk || text.next.front().source == kLedBefore))
             std::erase_if(text.next, [](const Text& each) { return each.source == kKeptOnDisk; });
         const auto isCounted = [&](const Text& each) {
             return each.source == kReachesOnly && i > 0 &&

@@ -109,8 +109,7 @@ static Text powerlessText(const Cluster& cluster, ServerId leader, bool isFinal)
                (host.isActive() && explaining::passes(cluster, MessageKind::appendEntries, leader, host.id()));
     };
     if (std::all_of(cluster.hosts().begin(), cluster.hosts().end(), hears))
-        addSentences(text,
-                     QT_TRANSLATE_NOOP("text", "Its heartbeats still reach the others, so they begin no election."));
+        addSentences(text, kHeartbeatsGoOn);
     return text;
 }
 

@@ -131,7 +131,10 @@ static Text shortRefusalOf(const StoryStep& step) {
     Text text = stepDownOf(step);
     for (const Text& each : step.text.next) {
         if (each.source == kLacks)
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so gets too few votes."), each.arguments});
+            addSentences(text, {each.arguments.size() > 2
+                                    ? QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so gets too few votes in term %3.")
+                                    : QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so gets too few votes."),
+                                each.arguments});
         else if (each.source == kEndsInOlderTerm)
             addSentences(text, each);
     }
@@ -144,13 +147,15 @@ Text shortestTextOf(const StoryStep& step) {
     if (step.kind == Kind::lost || says(step.text, kCountsAtOnce) || says(step.text, kAppendsDuplicate) ||
         says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) || text.source == kAsksThroughLog ||
         text.source == kLosesQuorum || (text.source == kChangeCommitted && says(step.text, kIsNoVoter)) ||
-        text.source == kGoesOn || text.source == kGoesOnLong ||
+        text.source == kGoesOn || text.source == kGoesOnLong || says(step.text, kHeartbeatsGoOn) ||
         std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
         return commitOf(step);
     if (step.kind == Kind::committed && text.source == kSent)
         return step.text.next.front();
+    if (step.kind == Kind::committed || text.source == kHeldUnheard)
+        return text;
     if (isRefusedForItsLog(step))
         return shortRefusalOf(step);
     if (text.source == kBeginsJoint || text.source == kBeginsJointInShort)
@@ -239,6 +244,9 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     }
     if (isRefusal || step.text.source == kChangeCommitted || (isAlone && step.text.source == kSeveralCrash))
         return briefTextOf(step);
+    // The commit names the same commands.
+    if (step.text.source == kHasCaughtUp && next.kind == Kind::committed && next.commands == step.commands)
+        return {QT_TRANSLATE_NOOP("text", "%1 catches up."), step.text.arguments};
     // Nothing else says what that entry is.
     if (says(step.text, kNeedsBothMajorities))
         return briefTextOf(step);

@@ -62,6 +62,10 @@ static Text titleOfAction(const Action& action) {
                                               : QT_TRANSLATE_NOOP("text", "When a disk is full");
     if (const auto* cut = action.as<action::Cut>(); cut && cut->oneWay)
         return QT_TRANSLATE_NOOP("text", "When messages get through in one direction only");
+    if (const auto* block = action.as<action::Block>();
+        block && !block->blockade.message && (block->blockade.from == 0) != (block->blockade.to == 0))
+        return block->blockade.from == 0 ? QT_TRANSLATE_NOOP("text", "A server that can send, but not receive")
+                                         : QT_TRANSLATE_NOOP("text", "A server that can receive, but not send");
     if (const auto* timing = action.as<action::SetTiming>(); timing && timing->latency && timing->to != 0)
         return timing->latency->low > usual ? QT_TRANSLATE_NOOP("text", "When a link is slow")
                                             : QT_TRANSLATE_NOOP("text", "When one link has a different latency");
@@ -200,14 +204,24 @@ static Text titleOfFaults(const std::vector<Action>& actions) {
     return {QT_TRANSLATE_NOOP("text", "Raft under faults: %1"), {faultsIn(actions)}};
 }
 
+/// Whether a restarted server is read from before it has learnt the commits again, or nothing else comes of the faults.
+static bool isAboutRestart(const Search& run) {
+    const auto crash = run.saying(story::kCrashes);
+    const auto learning = run.saying(story::kLearnsCommits);
+    const auto isOtherOutcome = [](const StoryStep& each) {
+        return each.isOutcome() && each.kind != StoryKind::detail;
+    };
+    return learning != run.steps.end() && (run.next(run.saying(story::kRestarts), StoryKind::read) < learning ||
+                                           std::none_of(crash, run.steps.end(), isOtherOutcome));
+}
+
 /// The rarer a thing is, the more likely the run was made for it. Empty if it has nothing rare.
 static Text titleOfRareThings(const Search& run, const std::vector<Action>& actions) {
     if (run.says(story::kLosesDisk))
         return QT_TRANSLATE_NOOP("text", "When a server loses its disk");
     if (run.says(story::kDiskForgets))
         return QT_TRANSLATE_NOOP("text", "When a disk forgets what it has written");
-    if (run.next(run.saying(story::kRestarts), StoryKind::read) < run.saying(story::kLearnsCommits) &&
-        run.says(story::kLearnsCommits))
+    if (isAboutRestart(run))
         return QT_TRANSLATE_NOOP("text", "A restarted server must learn again what is committed");
     // Raft has kept its promises then. It is the client that has asked for less.
     const auto isLocalRead = [](const Action& each) {
@@ -236,8 +250,8 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "A learner gets the log, but does not count");
     if (const auto refusal = run.saying(story::kHasVoted); refusal != run.steps.end() && !refusal->text.next.empty())
         return QT_TRANSLATE_NOOP("text", "A vote survives a crash");
-    if (run.says(story::kTransfers) && run.says(story::kIsShutDown) && faults > 0)
-        return QT_TRANSLATE_NOOP("text", "A handover and a planned shutdown under faults");
+    if (run.says(story::kTransfers) && run.says(story::kIsShutDown))
+        return QT_TRANSLATE_NOOP("text", "A leader hands over before it is shut down");
     // One fault makes a handover fail. With others, it is only how the run begins.
     if (run.says(story::kTransfers))
         return faults > (run.says(story::kCrashes) || run.says(story::kGivesUpTransfer) ? 1 : 0)

@@ -131,6 +131,9 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
                            .keeping = raft::keepingOf(step)};
     if (raft::leavesNoTrace(step))
         parts.shortest.clear();
+    // Otherwise a follower would turn into a candidate of a later term without a word.
+    if (step.kind == raft::StoryKind::noMajority)
+        parts.shortest = words.say(raft::firstSentenceOf(step.text));
     // That a command is sent is not the news then.
     if (step.kind == raft::StoryKind::stuck && step.text.source == raft::story::kSent)
         parts.shortest = parts.brief;

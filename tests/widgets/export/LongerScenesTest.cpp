@@ -364,7 +364,7 @@ TEST_F(LongerScenes, APanelTellsAsPastThatAMajorityWasMissing) {
 
 TEST_F(LongerScenes, AShutdownAfterAHandoverIsNowhereACrash) {
     actShutdownBesidePause();
-    EXPECT_EQ(source_->title(), "A handover and a planned shutdown under faults");
+    EXPECT_EQ(source_->title(), "A leader hands over before it is shut down");
     EXPECT_FALSE(has(texts(), "crash"));
     EXPECT_FALSE(has(texts(), "sent before it stopped")) << "the catch-up names that entry";
 }
@@ -421,6 +421,65 @@ TEST_F(LongerScenes, ShortRowsStandInTheMiddleOfAVideoAndStayThere) {
     }
     ASSERT_EQ(edges.size(), 1U);
     EXPECT_GT(*edges.begin(), 0.05);
+}
+
+TEST_F(LongerScenes, ANewLeaderLearnsOfItsPredecessorsLastCommitWithItsOwn) {
+    act(R"({"event": 35, "time": 331334, "do": "submit", "server": "leader", "command": "set seat Ann"},
+           {"event": 48, "time": 347156, "do": "stop", "server": 3},
+           {"event": 111, "time": 865392, "do": "submit", "server": "leader", "command": "set meal veg"},
+           {"event": 156, "time": 1073515, "do": "restart", "server": 3})",
+        192, 5);
+    EXPECT_TRUE(has(texts(), "Only now does S5 know of the earlier commit of seat=Ann"));
+}
+
+TEST_F(LongerScenes, AShortVideoKeepsAFailedElectionAndACommitRatherThanAStraggler) {
+    act(R"({"event": 46, "time": 457842, "do": "submit", "server": "leader", "command": "set door open"},
+           {"event": 73, "time": 563389, "do": "partition", "groups": [[1, 2], [3, 4]]},
+           {"event": 79, "time": 615298, "do": "submit", "server": "leader", "command": "set door shut"},
+           {"event": 142, "time": 1094822, "do": "healAll"},
+           {"event": 172, "time": 1394663, "do": "submit", "server": "leader", "command": "set lamp on"})",
+        186, 4);
+    for (const char* words : {"S1 asks for votes, but cannot win.", "door=shut and lamp=on are committed."})
+        EXPECT_TRUE(has(textsOfGif(), words)) << raft::listOf(textsOfGif(), "\n");
+    EXPECT_FALSE(has(texts(), "S2 has caught up"));
+    EXPECT_TRUE(has(textsOfGif(), "too few votes in term 4."));
+    EXPECT_TRUE(has(texts(), "S1 catches up. door=shut and lamp=on are committed."));
+}
+
+TEST_F(LongerScenes, ALeaderThatHearsNothingIsTheSubjectAlsoOfAShortVideo) {
+    act(R"({"event": 19, "time": 333383, "do": "submit", "server": "leader", "command": "set cfg v1"},
+           {"event": 37, "time": 411164, "do": "block", "to": 3},
+           {"event": 38, "time": 411164, "do": "submit", "server": "leader", "command": "set cfg v2"},
+           {"event": 76, "time": 740964, "do": "stop", "server": 3},
+           {"event": 92, "time": 1169940, "do": "submit", "server": "leader", "command": "set lock a"})",
+        101, 3);
+    EXPECT_EQ(source_->title(), "A server that can send, but not receive");
+    EXPECT_TRUE(has(textsOfGif(), "Its heartbeats still reach the others"));
+}
+
+TEST_F(LongerScenes, BesideAPlannedShutdownNoStopIsCalledACrash) {
+    act(R"({"event": 45, "time": 385119, "do": "stop", "server": 5},
+           {"event": 59, "time": 450660, "do": "submit", "server": "leader", "command": "set rev 7"},
+           {"event": 90, "time": 586187, "do": "setOptions", "leadershipTransfer": true},
+           {"event": 91, "time": 586187, "do": "transfer", "to": 1},
+           {"event": 152, "time": 880757, "do": "stop", "server": 3},
+           {"event": 162, "time": 951405, "do": "submit", "server": "leader", "command": "set rev 8"},
+           {"event": 194, "time": 1121165, "do": "restart", "server": 5})",
+        241, 5);
+    EXPECT_TRUE(has(texts(), "S5 goes down."));
+    EXPECT_TRUE(has(texts(), "S3 is shut down."));
+}
+
+TEST_F(LongerScenes, ARestartThatIsTheSubjectSaysWhatTheDiskHasKept) {
+    act(R"({"event": 22, "time": 353335, "do": "submit", "server": "leader", "command": "set x 4"},
+           {"event": 41, "time": 456453, "do": "submit", "server": "leader", "command": "set y 5"},
+           {"event": 66, "time": 638368, "do": "stop", "server": 1},
+           {"event": 73, "time": 696142, "do": "partition", "groups": [[1]]},
+           {"event": 78, "time": 751188, "do": "restart", "server": 1},
+           {"event": 83, "time": 795357, "do": "healAll"})",
+        107, 3);
+    EXPECT_EQ(source_->title(), "A restarted server must learn again what is committed");
+    EXPECT_TRUE(has(texts(), "S1 restarts. Its disk has its term, vote and log."));
 }
 
 } // namespace raftarium

@@ -46,20 +46,19 @@ std::vector<ReplacedTag> replacedTags(const std::vector<ReplacedCell>& cells, do
         const auto& [cell, entry] = cells[i];
         //: At a log entry that has replaced one of this term
         std::string text = words.say({QT_TRANSLATE_NOOP("text", "was %1"), {raft::number(entry.term)}});
-        double width = widthOf(text);
+        // A bare number can be taken for a value, so the word "term" comes wherever it has room.
+        const std::string whole = words.say({QT_TRANSLATE_NOOP("text", "was term %1"), {raft::number(entry.term)}});
         Rect span = cell;
-        while (width > cell.width && i + 1 < cells.size() && cells[i + 1].second.term == entry.term)
+        while (widthOf(whole) > cell.width && i + 1 < cells.size() && cells[i + 1].second.term == entry.term)
             span = span.united(cells[++i].first);
         // A tag may be wider than its cell if it has no neighbour.
         const bool isAlone = tags.empty() && i + 1 == cells.size();
-        // A bare number can be taken for a value, so the word "term" comes wherever it has room.
-        const std::string whole = words.say({QT_TRANSLATE_NOOP("text", "was term %1"), {raft::number(entry.term)}});
         if (const std::string named = words.say({QT_TRANSLATE_NOOP("text", "was %1"), {commands}});
             isAlone && !commands.empty() && widthOf(named) <= span.width + 1.2 * cell.width)
             text = named;
         else if (widthOf(whole) <= (isAlone ? kWidestTag : 1) * span.width)
             text = whole;
-        width = widthOf(text);
+        double width = widthOf(text);
         if (width > span.width + 1 && !isAlone)
             text.clear();
         if (text.empty() || (span != cell && width < span.width))

@@ -75,7 +75,7 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         return addCatchingUp(timeline, from, last, words, texts);
     const raft::Text text = raft::story::counted(
         refusing.size(), QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
-        QT_TRANSLATE_NOOP("text", "The logs of %1 do not match, so %2 tries an earlier index."),
+        QT_TRANSLATE_NOOP("text", "The logs of %1 do not match the leader's, so %2 tries an earlier index."),
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
     // Without the repair, a heartbeat would seem to replace entries.
     const std::string brief =

@@ -181,8 +181,9 @@ private:
                 findEnd(each.events, each.isLasting ? 0 : kCaptionEnds & ~raft::mark::kStepDown);
             // A text about a candidate also holds for its next attempts.
             const raft::EventIndex events = steps_[i].events;
-            const bool isStepDown = events > 0 && (history_.record(events - 1).marks & raft::mark::kStepDown) != 0;
-            const bool outlastsTimeouts = !isStepDown && hasCandidateAfter(history_, events);
+            const bool isOfOtherMatter =
+                events > 0 && (history_.record(events - 1).marks & (raft::mark::kStepDown | raft::mark::kHeal)) != 0;
+            const bool outlastsTimeouts = !isOfOtherMatter && hasCandidateAfter(history_, events);
             findEnd(events, kCaptionEnds | raft::mark::kAction | (outlastsTimeouts ? 0 : raft::mark::kElection));
         }
     }
