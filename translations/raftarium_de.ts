@@ -31281,10 +31281,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Auch ein Schreiben ohne Antwort kann noch committet werden</translation>
     </message>
     <message>
-        <source>The vote of %1 decides.</source>
-        <translation>Die Stimme von %1 entscheidet.</translation>
-    </message>
-    <message>
         <source>Only now does %1 know of the earlier commit of %2, which has survived.</source>
         <translation>Erst jetzt weiß %1 vom früheren Commit von %2, der erhalten geblieben ist.</translation>
     </message>
@@ -31856,6 +31852,43 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The logs of %1 do not match the leader&apos;s, so %2 tries an earlier index.</source>
         <translation>Die Logs von %1 passen nicht zu dem des Leaders, also versucht %2 einen früheren Index.</translation>
+    </message>
+    <message>
+        <source>Changes of a single server are turned on.</source>
+        <translation>Änderungen einzelner Server sind jetzt eingeschaltet.</translation>
+    </message>
+    <message>
+        <source>Priorities in elections are turned on.</source>
+        <translation>Prioritäten bei Wahlen sind jetzt eingeschaltet.</translation>
+    </message>
+    <message>
+        <source>The settings for snapshots change.</source>
+        <translation>Die Einstellungen für Snapshots ändern sich.</translation>
+    </message>
+    <message>
+        <source>A copy counts even after its server is gone</source>
+        <translation>Eine Kopie zählt auch, wenn ihr Server fort ist</translation>
+    </message>
+    <message>
+        <source>Each commit can have a different majority</source>
+        <translation>Jeder Commit kann eine andere Mehrheit haben</translation>
+    </message>
+    <message>
+        <source>A voter becomes a learner, and no longer counts</source>
+        <translation>Ein Wähler wird Learner und zählt nicht mehr</translation>
+    </message>
+    <message>
+        <source>One cut link deposes a healthy leader</source>
+        <translation>Eine getrennte Verbindung stürzt einen gesunden Leader</translation>
+    </message>
+    <message>
+        <source>snap</source>
+        <extracomment>Short for &quot;snapshot&quot;, in a narrow cell of a log</extracomment>
+        <translation>Snap</translation>
+    </message>
+    <message>
+        <source>%1 has voted for it.</source>
+        <translation>%1 hat für ihn gestimmt.</translation>
     </message>
 </context>
 </TS>

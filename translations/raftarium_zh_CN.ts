@@ -31249,10 +31249,6 @@ Click to go to the event that wrote it.</source>
         <translation>没有得到回复的写入仍可能被提交</translation>
     </message>
     <message>
-        <source>The vote of %1 decides.</source>
-        <translation>%1 的选票起了决定作用。</translation>
-    </message>
-    <message>
         <source>Only now does %1 know of the earlier commit of %2, which has survived.</source>
         <translation>直到现在，%1 才得知 %2 早已提交，而且保留了下来。</translation>
     </message>
@@ -31824,6 +31820,43 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The logs of %1 do not match the leader&apos;s, so %2 tries an earlier index.</source>
         <translation>%1 的日志与领导者的不匹配，所以 %2 尝试更早的索引。</translation>
+    </message>
+    <message>
+        <source>Changes of a single server are turned on.</source>
+        <translation>单服务器变更已开启。</translation>
+    </message>
+    <message>
+        <source>Priorities in elections are turned on.</source>
+        <translation>选举优先级已开启。</translation>
+    </message>
+    <message>
+        <source>The settings for snapshots change.</source>
+        <translation>快照的设置改变了。</translation>
+    </message>
+    <message>
+        <source>A copy counts even after its server is gone</source>
+        <translation>服务器不在了，它的副本仍然算数</translation>
+    </message>
+    <message>
+        <source>Each commit can have a different majority</source>
+        <translation>每次提交可以由不同的多数派完成</translation>
+    </message>
+    <message>
+        <source>A voter becomes a learner, and no longer counts</source>
+        <translation>投票成员变为学习者，不再计入多数派</translation>
+    </message>
+    <message>
+        <source>One cut link deposes a healthy leader</source>
+        <translation>一条断开的链路让健康的领导者下台</translation>
+    </message>
+    <message>
+        <source>snap</source>
+        <extracomment>Short for &quot;snapshot&quot;, in a narrow cell of a log</extracomment>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>%1 has voted for it.</source>
+        <translation>%1 投了它的票。</translation>
     </message>
 </context>
 </TS>

@@ -91,6 +91,8 @@ constexpr auto kSwitchTexts = std::to_array<SwitchText>({
 constexpr auto kSilentSwitches = std::to_array<std::pair<std::optional<bool> action::SetOptions::*, const char*>>({
     {&action::SetOptions::leadershipTransfer, QT_TRANSLATE_NOOP("text", "Transfers of leadership are turned on.")},
     {&action::SetOptions::jointConsensus, QT_TRANSLATE_NOOP("text", "Joint consensus is turned on.")},
+    {&action::SetOptions::singleServerChanges, QT_TRANSLATE_NOOP("text", "Changes of a single server are turned on.")},
+    {&action::SetOptions::electionPriority, QT_TRANSLATE_NOOP("text", "Priorities in elections are turned on.")},
 });
 
 class ActionTeller {
@@ -322,7 +324,11 @@ private:
             if (set == alone)
                 return mention(sentence);
         }
-        return mention(QT_TRANSLATE_NOOP("text", "The settings of the protocol change."));
+        action::SetOptions ofSnapshots{};
+        ofSnapshots.snapshots = set.snapshots;
+        return mention(set.snapshots && set == ofSnapshots
+                           ? QT_TRANSLATE_NOOP("text", "The settings for snapshots change.")
+                           : QT_TRANSLATE_NOOP("text", "The settings of the protocol change."));
     }
 
     [[nodiscard]] bool tellOfSettings() const {

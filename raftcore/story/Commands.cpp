@@ -500,9 +500,7 @@ static Text roleOfAbsentCopies(const Telling& telling) {
     }
     if (absent.empty() || state.configuration.isMajority(reached))
         return {};
-    return {QT_TRANSLATE_NOOP(
-                "text", "What %2 stored earlier still counts for the majority, although %1 no longer reaches %2."),
-            {telling.name(), serverNames(absent, telling.cluster)}};
+    return {kAbsentCopyCounts, {telling.name(), serverNames(absent, telling.cluster)}};
 }
 
 /// Says which of two equal commands is meant, if only one is among those just committed.

@@ -308,7 +308,7 @@ void placeFailedElections(Text& victory, bool areTold) {
     // A single vote is what the election has turned on.
     if (victory.source == kWinsWithVote || victory.source == kTimesOutWithVote)
         victory.next.insert(victory.next.begin(),
-                            {QT_TRANSLATE_NOOP("text", "The vote of %1 decides."), {victory.arguments.back()}});
+                            {QT_TRANSLATE_NOOP("text", "%1 has voted for it."), {victory.arguments.back()}});
     victory.source = failures.source == kSplitBefore      ? kWinsAfterSplit
                      : failures.source == kNoWinnerBefore ? kWinsAfterFailure
                                                           : kWinsAfterFailures;
@@ -321,6 +321,14 @@ static bool endsWithoutMajority(StepRun steps) {
         return each.kind == Kind::leader || each.kind == Kind::noMajority;
     });
     return last != steps.rend() && last->kind == Kind::noMajority;
+}
+
+/// Whether these steps tell of an election without a winner since the last leader.
+bool endsWithFailure(StepRun steps) {
+    const auto last = std::find_if(steps.rbegin(), steps.rend(), [](const StoryStep& each) {
+        return each.kind == Kind::leader || each.kind == Kind::noWinner;
+    });
+    return last != steps.rend() && last->kind == Kind::noWinner;
 }
 
 /// Whether these steps end with a split vote, or with the next candidacies that nobody has had a hand in.
@@ -359,7 +367,7 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
         };
         std::erase_if(text.next, isCounted);
         const bool breaksTie = isVictory(text) && endsWithSplitVote(StepRun(steps).first(i));
-        placeFailedElections(text, breaksTie || (i > 0 && steps[i - 1].kind == Kind::noWinner));
+        placeFailedElections(text, breaksTie || endsWithFailure(StepRun(steps).first(i)));
         if (text.source == kWinsAfterFailures && endsWithoutMajority(StepRun(steps).first(i)))
             text.source = kWinsAfterMoreFailures;
         else if (text.source == kWinsAfterFailure && endsWithoutMajority(StepRun(steps).first(i)))

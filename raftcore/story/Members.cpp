@@ -68,7 +68,7 @@ static void nameDifference(const Telling& telling, const ServerSet& before) {
                              QT_TRANSLATE_NOOP("text", "%1 are to become voters."), {names.front()});
     else if (const auto& learners = telling.event.action->as<action::ChangeConfiguration>()->learners;
              added.empty() && removed.size() == 1 && std::count(learners.begin(), learners.end(), *removed.begin()) > 0)
-        step->text = {QT_TRANSLATE_NOOP("text", "%1 is to become a learner, without a vote."), {names.back()}};
+        step->text = {kIsToBeLearner, {names.back()}};
     else if (added.empty() && !removed.empty() &&
              std::none_of(learners.begin(), learners.end(), [&removed](ServerId id) { return removed.contains(id); }))
         step->text = counted(removed.size(), QT_TRANSLATE_NOOP("text", "%1 is to leave the cluster."),

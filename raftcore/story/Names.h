@@ -134,6 +134,9 @@ inline constexpr const char* kOfEarlierTerm =
     QT_TRANSLATE_NOOP("text", "%1 of %2 servers hold %3, but it is from an earlier term.");
 inline constexpr const char* kWaitsForNewEntry = QT_TRANSLATE_NOOP(
     "text", "A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.");
+inline constexpr const char* kAbsentCopyCounts = QT_TRANSLATE_NOOP(
+    "text", "What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.");
+inline constexpr const char* kIsToBeLearner = QT_TRANSLATE_NOOP("text", "%1 is to become a learner, without a vote.");
 inline constexpr const char* kReadMisses =
     QT_TRANSLATE_NOOP("text", "%1 was committed, but the read does not return it.");
 inline constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");

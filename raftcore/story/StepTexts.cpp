@@ -115,7 +115,8 @@ Text majorityOf(const StoryStep& step, const Cluster& then) {
         return {};
     const Configuration& members = then.server(leader).configuration;
     const ServerSet reached = reachOf(then, leader, MessageKind::appendEntries).intersection(members.voters);
-    if (!members.outgoing.empty() || reached == members.voters || reached.size() != members.votesNeeded())
+    if (!members.outgoing.empty() || (reached == members.voters && members.learners.empty()) ||
+        reached.size() != members.votesNeeded())
         return {};
     return {QT_TRANSLATE_NOOP("text", "%1 are a majority."), {serverNames(reached, then)}};
 }

@@ -139,16 +139,43 @@ struct Search {
     [[nodiscard]] bool follows(Place from, StoryKind kind) const { return next(from, kind) != steps.end(); }
     [[nodiscard]] bool has(StoryKind kind) const { return follows(steps.begin(), kind); }
     [[nodiscard]] bool says(const char* sentence) const { return saying(sentence) != steps.end(); }
+    /// The same for any sentence of a step, and not only its first.
+    [[nodiscard]] bool mentions(const char* sentence) const {
+        return std::any_of(steps.begin(), steps.end(),
+                           [sentence](const StoryStep& each) { return story::says(each.text, sentence); });
+    }
 };
 
 } // namespace
+
+/// Whether one server is down for a commit, and another one for a later commit, when the first is back.
+static bool commitsWithoutDifferentServers(const Search& run) {
+    ServerSet down;
+    ServerSet missing;
+    for (const StoryStep& step : run.steps) {
+        if (step.text.source == story::kCrashes)
+            down.insert(step.servers.front());
+        else if (step.text.source == story::kRestarts)
+            down.erase(step.servers.front());
+        if (step.kind != StoryKind::committed || down.empty())
+            continue;
+        if (!missing.without(down).empty() && !down.without(missing).empty())
+            return true;
+        missing = down;
+    }
+    return false;
+}
 
 /// For a run in which the first leader stays.
 static Text titleOfOneTerm(const Search& run) {
     if (run.says(story::kHeldUnheard))
         return QT_TRANSLATE_NOOP("text", "A leader that hears no answers cannot commit");
+    if (run.mentions(story::kAbsentCopyCounts))
+        return QT_TRANSLATE_NOOP("text", "A copy counts even after its server is gone");
     if (run.has(StoryKind::stuck))
         return QT_TRANSLATE_NOOP("text", "No commit without a majority");
+    if (commitsWithoutDifferentServers(run))
+        return QT_TRANSLATE_NOOP("text", "Each commit can have a different majority");
     if (run.has(StoryKind::noMajority))
         return QT_TRANSLATE_NOOP("text", "No election without a majority");
     if (run.follows(run.saying(story::kIsDropped), StoryKind::committed))
@@ -241,6 +268,8 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "A removed server disturbs the cluster");
     if (run.says(story::kIsNoVoter) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A leader removes itself, and then steps down");
+    if (run.says(story::kIsToBeLearner) && changes == 1)
+        return QT_TRANSLATE_NOOP("text", "A voter becomes a learner, and no longer counts");
     if (run.has(StoryKind::configuration) || run.says(story::kIsToJoin))
         //: Before a list such as "a partition and 2 crashes"
         return faults > 1
@@ -261,9 +290,9 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return std::count_if(run.steps.begin(), run.steps.end(),
                              [sentence](const StoryStep& each) { return story::says(each.text, sentence); });
     };
-    if (count(story::kWasCandidate) > 0 && !run.has(StoryKind::noMajority) && !run.has(StoryKind::lost))
+    if (run.mentions(story::kWasCandidate) && !run.has(StoryKind::noMajority) && !run.has(StoryKind::lost))
         return QT_TRANSLATE_NOOP("text", "A candidate crashes during its election");
-    if (count(story::kFirstByClock) > 0)
+    if (run.mentions(story::kFirstByClock))
         return QT_TRANSLATE_NOOP("text", "A server with a fast clock times out first");
     if (Text title = titleOfActions(actions); !title.empty())
         return title;
@@ -354,6 +383,13 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
     // A single timeout at the start only chooses the first leader.
     const bool isAboutVotes = fault == steps.end() || std::any_of(leading, steps.end(), isByHand) ||
                               std::count_if(steps.begin(), leading, isByHand) > 1;
+    if (hasOnlyOneCut(actions) && run.mentions(story::kNoLongerHears) && run.follows(fault, StoryKind::stepsDown)) {
+        const auto elections =
+            std::count_if(fault, steps.end(), [](const StoryStep& each) { return each.kind == StoryKind::leader; });
+        return elections > 1 && !std::any_of(fault, steps.end(), isByHand)
+                   ? QT_TRANSLATE_NOOP("text", "One cut link causes election after election")
+                   : QT_TRANSLATE_NOOP("text", "One cut link deposes a healthy leader");
+    }
     // It takes two faults to make a server with an old log ask. With more, that is only one of the things that happen.
     const bool hasFewFaults = std::count_if(actions.begin(), actions.end(), disturbs) <= 2 && !hasMixedFaults(actions);
     if ((isAboutVotes || (run.says(story::kRestarts) && hasFewFaults)) &&
@@ -381,9 +417,6 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
     // Somebody had to bring a majority back.
     const bool waitsForMajority =
         noMajority < nextLeader && nextLeader != steps.end() && std::any_of(noMajority, nextLeader, isFault);
-    if (nextLeader != steps.end() && run.follows(std::next(nextLeader), StoryKind::leader) && hasOnlyOneCut(actions) &&
-        !std::any_of(fault, steps.end(), isByHand))
-        return QT_TRANSLATE_NOOP("text", "One cut link causes election after election");
     if (run.first(StoryKind::stuck) < nextLeader && noMajority < nextLeader)
         return QT_TRANSLATE_NOOP("text", "Without a majority, no commit and no election");
     if (run.follows(noMajority, StoryKind::stepsDown))

@@ -38,6 +38,12 @@ protected:
            {"event": 108, "time": 1321612, "do": "resume", "server": 1})",
             181, 3);
     }
+    static std::set<raft::ServerId> sendersIn(const std::vector<scene::FigureArrow>& arrows) {
+        std::set<raft::ServerId> senders;
+        for (const scene::FigureArrow& each : arrows)
+            senders.insert(each.message.message->from);
+        return senders;
+    }
     /// All that is written in a sheet.
     static Texts wordsOn(const scene::Sheet& sheet) {
         Texts written;
@@ -480,6 +486,76 @@ TEST_F(LongerScenes, ARestartThatIsTheSubjectSaysWhatTheDiskHasKept) {
         107, 3);
     EXPECT_EQ(source_->title(), "A restarted server must learn again what is committed");
     EXPECT_TRUE(has(texts(), "S1 restarts. Its disk has its term, vote and log."));
+}
+
+TEST_F(LongerScenes, ACommitShowsNoAnswerOfAServerThatHasCrashedSince) {
+    act(R"({"event": 41, "time": 349409, "do": "stop", "server": 1},
+           {"event": 42, "time": 349409, "do": "stop", "server": 5},
+           {"event": 43, "time": 349409, "do": "stop", "server": 4},
+           {"event": 56, "time": 440353, "do": "submit", "server": "leader", "command": "set seat 7"},
+           {"event": 83, "time": 605575, "do": "stop", "server": 2},
+           {"event": 95, "time": 733150, "do": "restart", "server": 4})",
+        150, 5);
+    EXPECT_EQ(sendersIn(arrowsOfStep("seat=7 is committed")), std::set<raft::ServerId>{4});
+    EXPECT_EQ(source_->title(), "A copy counts even after its server is gone");
+}
+
+TEST_F(LongerScenes, ACommitShowsNoAnswerOfALearner) {
+    act(R"({"event": 20, "time": 342937, "do": "setOptions", "jointConsensus": true},
+           {"event": 21, "time": 342937, "do": "changeConfiguration", "voters": [2, 3], "learners": [1], "method": "joint"},
+           {"event": 48, "time": 445956, "do": "pause", "server": 2},
+           {"event": 49, "time": 445956, "do": "submit", "server": "leader", "command": "set lock a"},
+           {"event": 64, "time": 583841, "do": "resume", "server": 2})",
+        85, 3);
+    EXPECT_EQ(sendersIn(arrowsOfStep("lock=a is committed. S2 and S3 are a majority.")), std::set<raft::ServerId>{2});
+    EXPECT_EQ(source_->title(), "A voter becomes a learner, and no longer counts");
+}
+
+TEST_F(LongerScenes, ACommandThatWillBeCommittedIsNotShownOnlyAsLost) {
+    act(R"({"event": 27, "time": 400881, "do": "stop", "server": 1},
+           {"event": 35, "time": 484488, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 59, "time": 699404, "do": "stop", "server": 2},
+           {"event": 67, "time": 803735, "do": "restart", "server": 1},
+           {"event": 68, "time": 817328, "do": "submit", "server": "leader", "command": "set y 2"})",
+        106, 3);
+    EXPECT_TRUE(arrowsOfStep("A client sends y=2").empty());
+    EXPECT_EQ(source_->title(), "Each commit can have a different majority");
+}
+
+TEST_F(LongerScenes, ASnapshotIsShownWithoutTheRefusalThatItAnswers) {
+    act(R"({"event": 35, "time": 487123, "do": "stop", "server": 1},
+           {"event": 38, "time": 512737, "do": "submit", "server": "leader", "command": "set a 1"},
+           {"event": 56, "time": 645261, "do": "submit", "server": "leader", "command": "set b 2"},
+           {"event": 79, "time": 887943, "do": "setOptions", "snapshots": {"everyEntries": 0, "chunkBytes": 1000}},
+           {"event": 80, "time": 887943, "do": "snapshot", "server": 2},
+           {"event": 85, "time": 933841, "do": "stop", "server": 3},
+           {"event": 89, "time": 1030463, "do": "restart", "server": 1})",
+        111, 3);
+    EXPECT_EQ(sendersIn(arrowsOfStep("sends its snapshot")), std::set<raft::ServerId>{2});
+}
+
+TEST_F(LongerScenes, ASnapshotOfOneEntryHasAWordInsteadOfARange) {
+    act(R"({"event": 30, "time": 438446, "do": "stop", "server": 1},
+           {"event": 35, "time": 495657, "do": "submit", "server": "leader", "command": "set cfg v1"},
+           {"event": 51, "time": 594997, "do": "setOptions", "snapshots": {"everyEntries": 0, "chunkBytes": 1000}},
+           {"event": 52, "time": 594997, "do": "snapshot", "server": 3},
+           {"event": 56, "time": 647052, "do": "stop", "server": 2},
+           {"event": 62, "time": 701637, "do": "submit", "server": "leader", "command": "set cfg v2"},
+           {"event": 73, "time": 843666, "do": "restart", "server": 1})",
+        86, 3);
+    EXPECT_TRUE(has(wordsOfFigure(), "snap"));
+    EXPECT_FALSE(has(wordsOfFigure(), "1–1"));
+}
+
+TEST_F(LongerScenes, AVictoryDoesNotRepeatAFailedElectionThatWasTold) {
+    act(R"({"event": 13, "time": 252808, "do": "submit", "server": "leader", "command": "set k 1"},
+           {"event": 36, "time": 406734, "do": "cut", "from": 2, "to": 3},
+           {"event": 40, "time": 439055, "do": "submit", "server": "leader", "command": "set k 2"},
+           {"event": 72, "time": 760889, "do": "timeout", "server": 1},
+           {"event": 100, "time": 981325, "do": "submit", "server": "leader", "command": "set k 3"})",
+        136, 3);
+    EXPECT_FALSE(has(texts(), "After a failed election")) << raft::listOf(texts(), "\n");
+    EXPECT_EQ(source_->title(), "One cut link deposes a healthy leader");
 }
 
 } // namespace raftarium

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/frame/FrameMaker.h"
 
+#include "raftcore/explain/Majorities.h"
+
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/trace/Trace.h"
@@ -236,21 +238,35 @@ static void addOtherCopies(const raft::Event& last, const raft::Cluster& cluster
         arrows.insert(arrows.end(), others.begin(), others.end());
 }
 
+/// Whether all of a leader's messages are lost, although it reaches a majority. The others get theirs later.
+static bool isOnlyLostForNow(const std::vector<FigureArrow>& arrows, const raft::Cluster& cluster) {
+    return !arrows.empty() && std::all_of(arrows.begin(), arrows.end(), [&cluster](const FigureArrow& each) {
+        const raft::Message& message = *each.message.message;
+        return each.isLost && message.kind() == raft::MessageKind::appendEntries &&
+               raft::explaining::reachesMajority(cluster, message.from, message.kind());
+    });
+}
+
 static constexpr std::uint16_t kMajorityMarks = raft::mark::kLeader | raft::mark::kCommit;
 
 /// The reply that completes a majority stands for all that belong to it.
 static void addRestOfMajority(const raft::Message& deciding, const raft::Cluster& cluster,
                               const raft::BranchHistory& history, EventBook& book, std::vector<FigureArrow>& arrows) {
+    constexpr int kChangesReach = raft::mark::kStop | raft::mark::kStart | raft::mark::kCut | raft::mark::kHeal;
     const raft::EventIndex events = cluster.eventCount();
     for (raft::EventIndex back = 2; back <= std::min(events, kFarthest); ++back) {
         const raft::EventRecord record = history.record(events - back);
+        // An answer from before a fault would seem to come from a server that is down by now.
+        if ((record.marks & kChangesReach) != 0)
+            break;
         if (record.server != deciding.to || (record.marks & raft::mark::kInteresting) == 0)
             continue;
         if ((record.marks & (kMajorityMarks | raft::mark::kElection)) != 0)
             break;
         const std::optional<raft::InFlight>& reply = book.at(record.index).event.message;
         if (record.kind != raft::EventKind::deliver || !reply || reply->message->kind() != deciding.kind() ||
-            reply->message->term != deciding.term)
+            reply->message->term != deciding.term ||
+            cluster.server(deciding.to).configuration.learners.contains(reply->message->from))
             continue;
         // A late reply about an earlier entry has no part in this commit.
         const auto* stored = std::get_if<raft::AppendEntriesReply>(&reply->message->body);
@@ -273,6 +289,12 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
             flight.message->kind() == raft::MessageKind::installSnapshot)
             arrows.push_back(arrowUnderWay(flight, cluster));
     }
+    // If only a stopped server is sent a command at once, the command would seem to have failed.
+    if ((last.record.marks & raft::mark::kClient) != 0 && isOnlyLostForNow(arrows, cluster))
+        return {};
+    // A snapshot would lie on the same line as the refusal that it answers.
+    if (last.message && last.message->message->isDenial() && !arrows.empty())
+        return arrows;
     addEarlierTimeouts(cluster, history, book_, arrows);
     // What a crash or a cut does depends on the entries and votes that are under way.
     const bool isFault = (last.record.marks & (raft::mark::kStop | raft::mark::kCut)) != 0;

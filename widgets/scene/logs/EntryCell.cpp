@@ -205,9 +205,12 @@ void drawSnapshot(Sketch& sketch, const Rect& place, const EntryFact& last, Cell
         }
         return;
     }
-    const std::string range = "1–" + std::to_string(last.index);
-    if (last.term > 0 && cellWidth(last.term, range, front.height, fonts, sketch.measure()) <= front.width)
-        writeCell(sketch, front, last.term, range, fonts, colors.ink);
+    // In the place of a command, "1–1" would be taken for terms.
+    //: Short for "snapshot", in a narrow cell of a log
+    const std::string word = words.say(QT_TRANSLATE_NOOP("text", "snap"));
+    const std::string label = last.index == 1 ? word : "1–" + std::to_string(last.index);
+    if (last.term > 0 && cellWidth(last.term, label, front.height, fonts, sketch.measure()) <= front.width)
+        writeCell(sketch, front, last.term, label, fonts, colors.ink);
     else
         sketch.centeredText(front.center(), rangeLabel(last.index, front.width - 2, font, sketch.measure()), font,
                             colors.ink);
