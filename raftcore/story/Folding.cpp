@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/Folding.h"
 
+#include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/FoldedActions.h"
 #include "raftcore/story/FoldedElections.h"
 #include "raftcore/story/Followers.h"

@@ -417,6 +417,7 @@ TEST_F(LongerScenes, APausedLeaderThatHasMissedNoEntryHearsALateRequest) {
 }
 
 TEST_F(LongerScenes, ShortRowsStandInTheMiddleOfAVideoAndStayThere) {
+    settings_.endsOnOutcome = true;
     actShutdownBesidePause();
     const scene::VideoScript video = gif();
     const scene::SheetLook look = source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});

@@ -215,7 +215,7 @@ double indentOf(double room, const LogGeometry& logs, const Frame& frame) {
     constexpr double kWidestCell = 1.5;
     constexpr double kLargestLetters = 0.25;
     const StageRoom& kept = frame.options.room;
-    if (!frame.options.presentation || kept.servers == 0)
+    if (!frame.options.centersRows || !frame.options.presentation || kept.servers == 0)
         return 0;
     const double letters = std::max(logs.texts.least, kLargestLetters * logs.cell.height);
     const double cell = std::max(kWidestCell * logs.cell.height, (kept.command + 2) * letters);
@@ -256,7 +256,7 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
     const double atEase = std::max(widths.least, isAsked ? 0 : kAtEase * widths.ample);
     const double indexes = std::max(needed, ifFits(wantedDetails(frame).indexes(), room - lanes - atEase));
 
-    const double indent = logs.isBoard() ? 0 : indentOf(room - lanes - needed, rows.logs, frame);
+    const double indent = indentOf(room - lanes - needed, rows.logs, frame);
     rows.lanes = {2 + indent, area.y, lanes, area.height};
     rows.laneStep = (lanes - 2 * laneMargin(layout)) / static_cast<double>(std::max<std::size_t>(2, count) - 1);
     rows.labels = {rows.lanes.right() + disc, area.y, rows.labels.width, area.height};
