@@ -31105,10 +31105,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 soll sofort um Stimmen bitten, ohne Timeout.</translation>
     </message>
     <message>
-        <source>%1 cannot commit that read, so it gives no answer rather than an old one.</source>
-        <translation>%1 kann dieses Lesen nicht committen und antwortet daher lieber gar nicht als veraltet.</translation>
-    </message>
-    <message>
         <source>This read went through the log.</source>
         <translation>Dieses Lesen ging über das Log.</translation>
     </message>
@@ -31469,10 +31465,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A leader that restarts is only a follower</source>
         <translation>Ein Leader ist nach dem Neustart nur Follower</translation>
-    </message>
-    <message>
-        <source>%1 has the same command as entry %2, and still appends it as entry %3.</source>
-        <translation>%1 hat denselben Befehl schon als Eintrag %2 und hängt ihn trotzdem als Eintrag %3 an.</translation>
     </message>
     <message>
         <source>%1 fails, because %2 is %3 by then.</source>
@@ -31889,6 +31881,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 has voted for it.</source>
         <translation>%1 hat für ihn gestimmt.</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit that read, so it gives no answer rather than risk an old one.</source>
+        <translation>%1 kann dieses Lesen nicht committen und antwortet lieber nicht, als eine alte Antwort zu riskieren.</translation>
+    </message>
+    <message>
+        <source>%1 takes it for a new command, although it repeats entry %2.</source>
+        <translation>%1 hält ihn für einen neuen Befehl, obwohl er Eintrag %2 wiederholt.</translation>
+    </message>
+    <message>
+        <source>A retry can execute a command twice</source>
+        <translation>Ein erneuter Versuch kann einen Befehl zweimal ausführen</translation>
     </message>
 </context>
 </TS>

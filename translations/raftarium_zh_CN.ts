@@ -31073,10 +31073,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 应立即请求投票，不必等待超时。</translation>
     </message>
     <message>
-        <source>%1 cannot commit that read, so it gives no answer rather than an old one.</source>
-        <translation>%1 无法提交这次读取，因此宁可不回答，也不返回旧值。</translation>
-    </message>
-    <message>
         <source>This read went through the log.</source>
         <translation>这次读取经过了日志。</translation>
     </message>
@@ -31437,10 +31433,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A leader that restarts is only a follower</source>
         <translation>重启后的领导者只是跟随者</translation>
-    </message>
-    <message>
-        <source>%1 has the same command as entry %2, and still appends it as entry %3.</source>
-        <translation>%1 的条目 %2 已是同一条命令，但仍把它追加为条目 %3。</translation>
     </message>
     <message>
         <source>%1 fails, because %2 is %3 by then.</source>
@@ -31857,6 +31849,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 has voted for it.</source>
         <translation>%1 投了它的票。</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit that read, so it gives no answer rather than risk an old one.</source>
+        <translation>%1 无法提交这次读取，所以宁可不回答，也不冒险给出旧值。</translation>
+    </message>
+    <message>
+        <source>%1 takes it for a new command, although it repeats entry %2.</source>
+        <translation>%1 把它当作新命令，尽管它重复了条目 %2。</translation>
+    </message>
+    <message>
+        <source>A retry can execute a command twice</source>
+        <translation>重试可能让一条命令执行两次</translation>
     </message>
 </context>
 </TS>

@@ -71,9 +71,10 @@ static void tellStuckRead(const Telling& telling, const Request& request) {
         return;
     step.kind = StoryKind::stuck;
     step.text = {kAsksThroughLog, {telling.name(), shortened(printable(request.command->key), 24)}};
-    addSentences(step.text, {QT_TRANSLATE_NOOP(
-                                 "text", "%1 cannot commit that read, so it gives no answer rather than an old one."),
-                             {telling.name()}});
+    addSentences(
+        step.text,
+        {QT_TRANSLATE_NOOP("text", "%1 cannot commit that read, so it gives no answer rather than risk an old one."),
+         {telling.name()}});
 }
 
 void Clients::beginRead(const Telling& telling, const Request& request) {

@@ -262,7 +262,7 @@ void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, 
                             {telling.name(), serverNames(open.awaited, cluster)}});
         addSentences(text, shortfall);
     } else if (open.sameAs = isByHand ? duplicateOf(telling, command) : 0; open.sameAs != 0) {
-        addSentences(text, {kAppendsDuplicate, {telling.name(), number(open.sameAs), number(command.index)}});
+        addSentences(text, {kAppendsDuplicate, {telling.name(), number(open.sameAs)}});
     }
     telling.tell(isStuck ? StoryKind::stuck : StoryKind::command, std::move(text), {id}, {command});
 }

@@ -92,19 +92,19 @@ void Details::followVotes(const Telling& telling) {
         return host.id() != telling.host->id() && !host.stopped && state.role == Role::candidate &&
                state.persistent.currentTerm == voter.currentTerm;
     };
-    if (StoryStep* step = telling.actionStep();
-        step && telling.isSound && cluster.weather().isCalm() &&
-        std::any_of(cluster.hosts().begin(), cluster.hosts().end(), campaigns)) {
-        if (std::exchange(steeredTerm_, voter.currentTerm) != voter.currentTerm)
-            remembering_ = {};
-        if (hasVoted && telling.event.action->is<action::Restart>())
-            remembering_.insert(telling.host->id());
+    StoryStep* action = telling.isSound && cluster.weather().isCalm() ? telling.actionStep() : nullptr;
+    if (action && hasVoted && telling.event.action->is<action::Restart>())
+        remembering_[telling.host->id()] = voter.currentTerm;
+    if (action && std::any_of(cluster.hosts().begin(), cluster.hosts().end(), campaigns)) {
+        steeredTerm_ = voter.currentTerm;
         if (hasVoted && telling.event.action->is<action::Stop>())
-            addSentences(step->text, {QT_TRANSLATE_NOOP("text", "%1 has voted for %2 in term %3."),
-                                      {telling.name(), cluster.nameOf(voter.votedFor), number(voter.currentTerm)}});
+            addSentences(action->text, {QT_TRANSLATE_NOOP("text", "%1 has voted for %2 in term %3."),
+                                        {telling.name(), cluster.nameOf(voter.votedFor), number(voter.currentTerm)}});
     }
-    const bool hasRestarted = remembering_.contains(telling.host->id());
-    if (!hasVoted || !telling.reason(Reason::voteRefusedGiven) || voter.currentTerm != steeredTerm_ ||
+    if (!hasVoted || !telling.reason(Reason::voteRefusedGiven))
+        return;
+    const bool hasRestarted = remembering_[telling.host->id()] == voter.currentTerm;
+    if ((!hasRestarted && voter.currentTerm != steeredTerm_) ||
         (hasRestarted ? rememberedIn_ : refusedIn_) >= voter.currentTerm)
         return;
     refusedIn_ = voter.currentTerm;

@@ -34,9 +34,10 @@ private:
     bool isSteered_ = false;
     /// Whether the last such action can make entries arrive twice.
     bool isRepeatedByHand_ = false;
-    /// The last term in whose election somebody has acted, and the servers that have restarted with a vote in it.
+    /// The last term in whose election somebody has acted.
     Term steeredTerm_ = 0;
-    ServerSet remembering_;
+    /// The servers that have restarted with a vote, and the term of that vote.
+    std::map<ServerId, Term> remembering_;
     /// The last terms in which a refused vote was told: of any voter, and of one that had restarted.
     Term refusedIn_ = 0;
     Term rememberedIn_ = 0;

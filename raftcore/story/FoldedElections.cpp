@@ -66,6 +66,13 @@ Steps withoutAttempts(const Steps& steps) {
     return result;
 }
 
+void dropFirstCandidacy(Steps& steps, const IsPinned& isPinned) {
+    constexpr std::ptrdiff_t kFewActions = 3;
+    if (std::count_if(steps.begin(), steps.end(), std::mem_fn(&StoryStep::isAction)) > kFewActions &&
+        steps[0].text.source == kHearsNoLeader && steps[1].kind == StoryKind::leader && !isPinned(steps[0].event))
+        steps.erase(steps.begin());
+}
+
 void takeBackFalseDefeats(Steps& steps) {
     std::map<ServerId, StoryStep*> hopeless;
     for (StoryStep& step : steps) {

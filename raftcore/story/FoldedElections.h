@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/simulation/Cluster.h"
+#include "raftcore/story/Folding.h"
 #include "raftcore/story/StepRuns.h"
 
 // The passes that fold the steps of elections.
@@ -12,6 +13,8 @@ namespace raft::story {
 bool isAboutElections(const Steps& steps);
 /// Leaves out the attempts that led to a leader. Those stay that somebody has caused, or that fail because of a log.
 Steps withoutAttempts(const Steps& steps);
+/// Before several actions, the first election only sets the scene, even if later ones are the subject.
+void dropFirstCandidacy(Steps& steps, const IsPinned& isPinned);
 /// "Cannot win" holds only until the next action. If the candidate wins that very term, it has just asked for votes.
 void takeBackFalseDefeats(Steps& steps);
 /// A leader that is back before any timeout is still too late if one comes before its next heartbeat.

@@ -387,15 +387,19 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
 
 // ---- Moments.
 
-/// The end of a joint phase is a detail, unless somebody has acted or been elected since its beginning. Then it matters
+/// The end of a joint phase is a detail, unless somebody acts or is elected during the change. Then it matters
 /// whose votes count. A story with several changes or many actions leaves that detail out.
 void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
     bool isDisturbed = true;
+    StoryStep* end = nullptr;
     for (StoryStep& step : steps) {
         isDisturbed =
             step.text.source != kBeginsJoint && (isDisturbed || step.kind == Kind::action || step.kind == Kind::leader);
-        if (step.text.source == kEndsJoint && !isDisturbed && !says(step.text, kLeadsWithoutVote))
-            step.kind = Kind::detail;
+        end = step.text.source == kEndsJoint ? &step : end;
+        if (end && !isDisturbed && !says(end->text, kLeadsWithoutVote) &&
+            (step.text.source == kChangeCommitted || &step == &steps.back()))
+            std::exchange(end, nullptr)->kind = Kind::detail;
+        end = step.text.source == kBeginsJoint ? nullptr : end;
     }
     constexpr std::ptrdiff_t kFewActions = 4;
     const auto isAction = [](const StoryStep& each) { return each.isAction(); };
@@ -460,6 +464,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     takeBackFalseRescues(steps);
     steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
     foldRoutineEndsOfJoint(steps, isPinned);
+    dropFirstCandidacy(steps, isPinned);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);
     steps = withoutShortWaits(withLastMessagesAsOne(withLaterLeadersAsOne(steps), end, isPinned), isPinned);

@@ -142,7 +142,7 @@ inline constexpr const char* kReadMisses =
 inline constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
 inline constexpr const char* kHasNoAnswer = QT_TRANSLATE_NOOP("text", "The client gets no answer.");
 inline constexpr const char* kAppendsDuplicate =
-    QT_TRANSLATE_NOOP("text", "%1 has the same command as entry %2, and still appends it as entry %3.");
+    QT_TRANSLATE_NOOP("text", "%1 takes it for a new command, although it repeats entry %2.");
 inline constexpr const char* kExecutedAgain =
     QT_TRANSLATE_NOOP("text", "So the command of entry %1 is executed a second time.");
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");

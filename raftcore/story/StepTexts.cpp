@@ -24,7 +24,7 @@ bool isVictory(const Text& text) {
 
 bool leavesNoTrace(const StoryStep& step) {
     return step.kind == Kind::detail && step.text.source != kEndsJoint && step.text.source != kAsksThoughRemoved &&
-           !tellsLastMessage(step.text);
+           !tellsLastMessage(step.text) && !says(step.text, kRemembersVote);
 }
 
 Keeping keepingOf(const StoryStep& step) {
@@ -149,7 +149,7 @@ Text shortestTextOf(const StoryStep& step) {
         says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) || text.source == kAsksThroughLog ||
         text.source == kLosesQuorum || (text.source == kChangeCommitted && says(step.text, kIsNoVoter)) ||
         text.source == kGoesOn || text.source == kGoesOnLong || says(step.text, kHeartbeatsGoOn) ||
-        std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
+        says(step.text, kRemembersVote) || std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
         return commitOf(step);

@@ -242,6 +242,9 @@ static bool isAboutRestart(const Search& run) {
                                            std::none_of(crash, run.steps.end(), isOtherOutcome));
 }
 
+/// Whether a leader crashes with commands that it has not committed.
+static bool leavesOpen(const StoryStep& step) { return step.text.source == story::kCrashes && !step.commands.empty(); }
+
 /// The rarer a thing is, the more likely the run was made for it. Empty if it has nothing rare.
 static Text titleOfRareThings(const Search& run, const std::vector<Action>& actions) {
     if (run.says(story::kLosesDisk))
@@ -294,6 +297,10 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "A candidate crashes during its election");
     if (run.mentions(story::kFirstByClock))
         return QT_TRANSLATE_NOOP("text", "A server with a fast clock times out first");
+    const auto repeats = [](const StoryStep& each) { return story::says(each.text, story::kAppendsDuplicate); };
+    if (const auto retry = std::find_if(run.steps.begin(), run.steps.end(), repeats);
+        std::any_of(run.steps.begin(), retry, leavesOpen) && run.follows(retry, StoryKind::committed))
+        return QT_TRANSLATE_NOOP("text", "A retry can execute a command twice");
     if (Text title = titleOfActions(actions); !title.empty())
         return title;
     // Among faults, a single refusal is only a sign of who leads.
@@ -322,9 +329,6 @@ static bool hasMixedFaults(const std::vector<Action>& actions) {
                return std::any_of(actions.begin(), actions.end(), std::mem_fn(isOfKind));
            }) > 1;
 }
-
-/// Whether a leader crashes with commands that it has not committed.
-static bool leavesOpen(const StoryStep& step) { return step.text.source == story::kCrashes && !step.commands.empty(); }
 
 static bool isCommittedIn(std::span<const StoryStep> steps, const IndexedEntry& command) {
     return std::any_of(steps.begin(), steps.end(), [&command](const StoryStep& each) {

@@ -231,6 +231,15 @@ void ExportSource::takeView() {
     speed_ = pace_.speed();
 }
 
+/// Whether a candidate was refused a vote in the term that another server leads.
+static bool hasRefusedCandidate(const raft::Cluster& cluster) {
+    return cluster.leader() != 0 && std::ranges::any_of(cluster.hosts(), [&cluster](const raft::Host& host) {
+               const raft::ServerState& state = host.server.state();
+               return host.isActive() && state.role == raft::Role::candidate && !state.votesDenied.empty() &&
+                      state.persistent.currentTerm == cluster.server(cluster.leader()).persistent.currentTerm;
+           });
+}
+
 /// People pause soon after their last action, while the election or the repair that it has caused is still to come.
 void ExportSource::goOnToOutcome() {
     using Kind = raft::StoryKind;
@@ -246,8 +255,8 @@ void ExportSource::goOnToOutcome() {
     const raft::Time latest = end.now() + kLongestWait;
     const raft::StoryBook::Future future = raft::StoryBook(timeline_).ahead(
         kMostEvents, [latest](const raft::StoryBook::Future& soFar) { return soFar.end.now() > latest; });
-    // One election at most. In a cluster that was at rest, even that would be a new story.
-    int leaders = raft::story::isSettled(end) ? 0 : 1;
+    // One election at most. In a cluster that was at rest, or after one that was lost, even that would be a new story.
+    int leaders = raft::story::isSettled(end) || hasRefusedCandidate(end) ? 0 : 1;
     for (const raft::StoryStep& step : future.steps) {
         const bool beginsElection = step.kind == Kind::election || step.kind == Kind::leader ||
                                     step.text.source == raft::story::kAsksThoughRemoved;

@@ -110,7 +110,7 @@ static std::size_t arrangePanels(scene::SheetLook& look, ExportSource& source, c
     if (shape.logs == 0 && entries <= 2)
         longest = std::min(longest, entries);
     // A small ring has no room for logs beside its messages.
-    if (!settings.layout && !settings.parts && longest > 0 && !look.options.hasRoles())
+    if (!settings.layout && !settings.parts && entries > 0 && !look.options.hasRoles())
         look.options.layout = scene::Layout::rows;
     if (look.options.hasRows())
         look.options.rowOrder = source.sidesTogether();

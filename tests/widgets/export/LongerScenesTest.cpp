@@ -559,4 +559,71 @@ TEST_F(LongerScenes, AVictoryDoesNotRepeatAFailedElectionThatWasTold) {
     EXPECT_EQ(source_->title(), "One cut link deposes a healthy leader");
 }
 
+TEST_F(LongerScenes, AVoteThatHasSurvivedACrashIsToldEvenAfterItsElectionIsWon) {
+    settings_.endsOnOutcome = true;
+    act(R"({"event": 24, "time": 383529, "do": "stop", "server": 3},
+           {"event": 25, "time": 383529, "do": "timeout", "server": 1},
+           {"event": 29, "time": 404832, "do": "stop", "server": 2},
+           {"event": 33, "time": 460076, "do": "cut", "from": 1, "to": 3},
+           {"event": 38, "time": 506803, "do": "restart", "server": 2},
+           {"event": 43, "time": 560080, "do": "restart", "server": 3},
+           {"event": 45, "time": 575834, "do": "timeout", "server": 3})",
+        54, 3);
+    EXPECT_EQ(source_->title(), "A vote survives a crash");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "Its disk has kept that vote through the crash."));
+        EXPECT_FALSE(has(told, "term 3")) << "its author has not seen that election";
+        EXPECT_FALSE(has(told, "asks for votes in term 1"));
+    }
+    static_cast<void>(
+        source_->picture(stepWith("gives S3 no vote").moment, source_->look({960, 540}, {scene::Part::stage}), true));
+    EXPECT_TRUE(scene::factsOf(source_->maker().frame()).servers.at(1).showsVote());
+}
+
+TEST_F(LongerScenes, AFigureWithoutEntriesHasRings) {
+    act(R"({"event": 32, "time": 449511, "do": "stop", "server": 2},
+           {"event": 38, "time": 501505, "do": "timeout", "server": 1},
+           {"event": 47, "time": 577596, "do": "stop", "server": 3},
+           {"event": 57, "time": 728921, "do": "restart", "server": 3},
+           {"event": 61, "time": 771979, "do": "restart", "server": 2},
+           {"event": 62, "time": 771979, "do": "timeout", "server": 2})",
+        97, 3);
+    EXPECT_FALSE(has(wordsOfFigure(), "No entries yet"));
+}
+
+TEST_F(LongerScenes, TheEndOfAJointPhaseIsToldIfAFaultComesBeforeItsCommit) {
+    act(R"({"event": 25, "time": 394962, "do": "stop", "server": 1},
+           {"event": 30, "time": 437121, "do": "submit", "server": "leader", "command": "set cfg v1"},
+           {"event": 44, "time": 536702, "do": "setOptions", "jointConsensus": true},
+           {"event": 45, "time": 536702, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "learners": [], "method": "joint"},
+           {"event": 72, "time": 625352, "do": "stop", "server": 4},
+           {"event": 82, "time": 671960, "do": "submit", "server": "leader", "command": "set cfg v2"},
+           {"event": 107, "time": 892375, "do": "restart", "server": 1})",
+        144, 3);
+    EXPECT_TRUE(has(texts(), "From now on, only the new voters count."));
+}
+
+TEST_F(LongerScenes, ARetryAfterACrashIsTheSubject) {
+    act(R"({"event": 26, "time": 281381, "do": "submit", "server": "leader", "command": "set lock free"},
+           {"event": 64, "time": 396286, "do": "submit", "server": "leader", "command": "cas lock free me"},
+           {"event": 65, "time": 396286, "do": "stop", "server": 3},
+           {"event": 93, "time": 611422, "do": "submit", "server": "leader", "command": "cas lock free me"},
+           {"event": 160, "time": 922677, "do": "submit", "server": "leader", "command": "get lock"})",
+        248, 5);
+    EXPECT_EQ(source_->title(), "A retry can execute a command twice");
+}
+
+TEST_F(LongerScenes, ASlowDiskNamesItsLongestWriteAsALimit) {
+    act(R"({"event": 17, "time": 305895, "do": "disk", "server": 1, "state": "slow"},
+           {"event": 23, "time": 353363, "do": "submit", "server": "leader", "command": "set a 1"},
+           {"event": 44, "time": 482931, "do": "stop", "server": 2},
+           {"event": 50, "time": 535151, "do": "submit", "server": "leader", "command": "set b 2"},
+           {"event": 81, "time": 834484, "do": "restart", "server": 2},
+           {"event": 96, "time": 946884, "do": "submit", "server": "leader", "command": "set c 3"})",
+        116, 3);
+    EXPECT_TRUE(has(wordsOn(source_->picture(stepWith("needed the slow disk").moment,
+                                             source_->look({960, 540}, {scene::Part::stage}), true)),
+                    "≤ 100"));
+}
+
 } // namespace raftarium

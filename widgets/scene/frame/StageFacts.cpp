@@ -126,7 +126,16 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
         fact.votedForName = frame.cluster.nameOf(fact.votedFor);
     const raft::Host* chosen = frame.cluster.findHost(fact.votedFor);
     const bool isUndecided = chosen && chosen->server.state().role == raft::Role::candidate && state.leader == 0;
-    fact.isVoteShown = isUndecided || frame.victory.winner != 0 || wantedDetails(frame).votes;
+    // That vote is why a late candidate gets none.
+    const auto campaigns = [&state](const raft::Host& each) {
+        const raft::ServerState& other = each.server.state();
+        return !each.stopped && other.role == raft::Role::candidate &&
+               other.persistent.currentTerm == state.persistent.currentTerm;
+    };
+    const bool isContested = frame.options.isRecording && state.role == raft::Role::follower &&
+                             fact.votedFor != host.id() &&
+                             std::any_of(frame.cluster.hosts().begin(), frame.cluster.hosts().end(), campaigns);
+    fact.isVoteShown = isUndecided || isContested || frame.victory.winner != 0 || wantedDetails(frame).votes;
     fact.votes = votesOf(state, frame.victory);
     fact.hasNumberedMarks = !frame.options.presentation;
     fact.hasNumberedWitnesses = fact.hasNumberedMarks && !frame.options.isRecording;

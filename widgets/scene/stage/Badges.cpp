@@ -112,8 +112,8 @@ std::vector<Badge> badgesOf(const ServerFact& fact, const Words& words) {
     if (fact.disk.full)
         badges.push_back({BadgeKind::fullDisk, words.say(QT_TRANSLATE_NOOP("text", "full"))});
     else if (fact.disk.slow > 0)
-        badges.push_back({BadgeKind::slowDisk,
-                          words.say({QT_TRANSLATE_NOOP("text", "%1 ms"), {raft::milliseconds(fact.disk.slow)}})});
+        badges.push_back({BadgeKind::slowDisk, "≤ " + words.say({QT_TRANSLATE_NOOP("text", "%1 ms"),
+                                                                 {raft::milliseconds(fact.disk.slow)}})});
     // A stopped server sends and receives nothing anyway.
     if ((fact.blockedOut || fact.blockedIn) && fact.health != Health::stopped)
         badges.push_back({BadgeKind::blocked, blockedWords(fact, words)});
