@@ -31064,15 +31064,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 frühere Wahlen hatten keinen Gewinner.</translation>
     </message>
     <message>
-        <source>After a failed election, %1 wins term %2.</source>
-        <translation>Nach einer erfolglosen Wahl gewinnt %1 Term %2.</translation>
-    </message>
-    <message>
-        <source>After %3 failed elections, %1 wins term %2.</source>
-        <extracomment>The last number is 2 or more</extracomment>
-        <translation>Nach %3 erfolglosen Wahlen gewinnt %1 Term %2.</translation>
-    </message>
-    <message>
         <source>This is a local read: %1 does not check with the others.</source>
         <translation>Das ist lokales Lesen: %1 fragt die anderen nicht.</translation>
     </message>
@@ -31383,10 +31374,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>With its fast clock, %1 was the first to time out.</source>
         <translation>Wegen seiner schnellen Uhr lief der Timer von %1 zuerst ab.</translation>
-    </message>
-    <message>
-        <source>%1 was a candidate, and its election ends with that.</source>
-        <translation>%1 war Kandidat, und damit endet seine Wahl.</translation>
     </message>
     <message>
         <source>A candidate crashes during its election</source>
@@ -31887,12 +31874,53 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 kann dieses Lesen nicht committen und antwortet lieber nicht, als eine alte Antwort zu riskieren.</translation>
     </message>
     <message>
-        <source>%1 takes it for a new command, although it repeats entry %2.</source>
-        <translation>%1 hält ihn für einen neuen Befehl, obwohl er Eintrag %2 wiederholt.</translation>
-    </message>
-    <message>
         <source>A retry can execute a command twice</source>
         <translation>Ein erneuter Versuch kann einen Befehl zweimal ausführen</translation>
+    </message>
+    <message>
+        <source>The vote of %1 comes too late.</source>
+        <translation>Die Stimme von %1 kommt zu spät.</translation>
+    </message>
+    <message>
+        <source>The votes of %1 come too late.</source>
+        <translation>Die Stimmen von %1 kommen zu spät.</translation>
+    </message>
+    <message>
+        <source>%1 has only asked whether it could win, so it is still in term %2.</source>
+        <translation>%1 hat nur gefragt, ob er gewinnen könnte, und ist deshalb noch in Term %2.</translation>
+    </message>
+    <message>
+        <source>%1 was a candidate, with %2 of the %3 votes that it needed.</source>
+        <translation>%1 war Kandidat und hatte %2 der %3 nötigen Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 hears from the winner %2, and becomes a follower.</source>
+        <translation>%1 hört vom Sieger %2 und wird Follower.</translation>
+    </message>
+    <message>
+        <source>%1 treats it as a new command, although it repeats entry %2.</source>
+        <translation>%1 behandelt ihn als neuen Befehl, obwohl er Eintrag %2 wiederholt.</translation>
+    </message>
+    <message>
+        <source>After term %3 without a winner, %1 wins term %2.</source>
+        <translation>Nach Term %3 ohne Sieger gewinnt %1 Term %2.</translation>
+    </message>
+    <message>
+        <source>After %3 terms without a winner, %1 wins term %2.</source>
+        <extracomment>The last number is 2 or more</extracomment>
+        <translation>Nach %3 Terms ohne Sieger gewinnt %1 Term %2.</translation>
+    </message>
+    <message>
+        <source>%1 no longer hears its leader.</source>
+        <translation>%1 hört seinen Leader nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Nobody leads, and an election is under way.</source>
+        <translation>Niemand führt, und eine Wahl läuft.</translation>
+    </message>
+    <message>
+        <source>A client sends %2 to %1 before the election is won, and is refused.</source>
+        <translation>Ein Client sendet %2 an %1, bevor die Wahl gewonnen ist, und wird abgewiesen.</translation>
     </message>
 </context>
 </TS>

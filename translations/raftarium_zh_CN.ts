@@ -31032,15 +31032,6 @@ Click to go to the event that wrote it.</source>
         <translation>之前的 %1 次选举都无人获胜。</translation>
     </message>
     <message>
-        <source>After a failed election, %1 wins term %2.</source>
-        <translation>一次选举失败后，%1 赢得任期 %2。</translation>
-    </message>
-    <message>
-        <source>After %3 failed elections, %1 wins term %2.</source>
-        <extracomment>The last number is 2 or more</extracomment>
-        <translation>%3 次选举失败后，%1 赢得任期 %2。</translation>
-    </message>
-    <message>
         <source>This is a local read: %1 does not check with the others.</source>
         <translation>这是本地读取：%1 不向其他服务器确认。</translation>
     </message>
@@ -31351,10 +31342,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>With its fast clock, %1 was the first to time out.</source>
         <translation>由于时钟走得快，%1 最先超时。</translation>
-    </message>
-    <message>
-        <source>%1 was a candidate, and its election ends with that.</source>
-        <translation>%1 是候选人，它的选举就此结束。</translation>
     </message>
     <message>
         <source>A candidate crashes during its election</source>
@@ -31839,7 +31826,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>One cut link deposes a healthy leader</source>
-        <translation>一条断开的链路让健康的领导者下台</translation>
+        <translation>一条断开的链路让健康的领导者退位</translation>
     </message>
     <message>
         <source>snap</source>
@@ -31855,12 +31842,53 @@ Click to go to the event that wrote it.</source>
         <translation>%1 无法提交这次读取，所以宁可不回答，也不冒险给出旧值。</translation>
     </message>
     <message>
-        <source>%1 takes it for a new command, although it repeats entry %2.</source>
+        <source>A retry can execute a command twice</source>
+        <translation>重试可能让一条命令执行两次</translation>
+    </message>
+    <message>
+        <source>The vote of %1 comes too late.</source>
+        <translation>%1 的选票来得太晚。</translation>
+    </message>
+    <message>
+        <source>The votes of %1 come too late.</source>
+        <translation>%1 的选票都来得太晚。</translation>
+    </message>
+    <message>
+        <source>%1 has only asked whether it could win, so it is still in term %2.</source>
+        <translation>%1 只是询问自己能否获胜，所以仍在任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was a candidate, with %2 of the %3 votes that it needed.</source>
+        <translation>%1 当时是候选人，得到了所需 %3 票中的 %2 票。</translation>
+    </message>
+    <message>
+        <source>%1 hears from the winner %2, and becomes a follower.</source>
+        <translation>%1 收到获胜者 %2 的消息，成为跟随者。</translation>
+    </message>
+    <message>
+        <source>%1 treats it as a new command, although it repeats entry %2.</source>
         <translation>%1 把它当作新命令，尽管它重复了条目 %2。</translation>
     </message>
     <message>
-        <source>A retry can execute a command twice</source>
-        <translation>重试可能让一条命令执行两次</translation>
+        <source>After term %3 without a winner, %1 wins term %2.</source>
+        <translation>任期 %3 无人获胜，随后 %1 赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>After %3 terms without a winner, %1 wins term %2.</source>
+        <extracomment>The last number is 2 or more</extracomment>
+        <translation>连续 %3 个任期无人获胜后，%1 赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 no longer hears its leader.</source>
+        <translation>%1 再也收不到领导者的消息。</translation>
+    </message>
+    <message>
+        <source>Nobody leads, and an election is under way.</source>
+        <translation>没有领导者，选举正在进行。</translation>
+    </message>
+    <message>
+        <source>A client sends %2 to %1 before the election is won, and is refused.</source>
+        <translation>客户端在选举获胜之前把 %2 发给 %1，被拒绝了。</translation>
     </message>
 </context>
 </TS>

@@ -19,7 +19,7 @@ static Text refusalText(const Telling& telling, const Request& request) {
     if (leads(*telling.host))
         return {QT_TRANSLATE_NOOP("text", "%1 refuses."), {telling.name()}};
     if (request.hint == 0 || request.hint == telling.host->id())
-        return {QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses."), {telling.name()}};
+        return {kRefusesWithoutLeader, {telling.name()}};
     const std::vector<std::string> names{telling.name(), telling.cluster.nameOf(request.hint)};
     Text text(kRedirects, names);
     const Host* named = telling.cluster.findHost(request.hint);

@@ -52,6 +52,29 @@ static void tellStepDown(const Telling& telling, Term led) {
         telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 steps down."));
 }
 
+/// Adds to the text of a candidate's crash how far its election had got. `votes` are those that it had counted.
+static void tellCandidateCrash(const Telling& telling, const ServerSet& votes, Text& crash) {
+    const ServerState& candidate = telling.state();
+    // A joint configuration has two counts, and a guest's count is not known.
+    if (telling.host->isGuest() || !candidate.configuration.outgoing.empty())
+        return;
+    ServerSet late;
+    for (const Host& host : telling.cluster.hosts()) {
+        const PersistentState& voter = host.server.state().persistent;
+        if (voter.votedFor == candidate.id && voter.currentTerm == candidate.persistent.currentTerm &&
+            !votes.contains(host.id()))
+            late.insert(host.id());
+    }
+    std::vector<Text> asides;
+    asides.push_back(
+        {kWasCandidate, {telling.name(), number(votes.size()), number(candidate.configuration.votesNeeded())}});
+    if (!late.empty())
+        asides.push_back(counted(late.size(), QT_TRANSLATE_NOOP("text", "The vote of %1 comes too late."),
+                                 QT_TRANSLATE_NOOP("text", "The votes of %1 come too late."),
+                                 {serverNames(late, telling.cluster)}));
+    crash.next.insert(crash.next.begin(), asides.begin(), asides.end());
+}
+
 void Elections::observe(const Telling& telling) {
     if (!telling.host || !telling.host->knows(part::kRole))
         return;
@@ -67,7 +90,11 @@ void Elections::observe(const Telling& telling) {
         }
         if (StoryStep* crash = telling.actionStep(); crash && before.role == Role::candidate && telling.host->stopped &&
                                                      !hopeless_.contains(state.id) && before.term > won_)
-            crash->text.next.insert(crash->text.next.begin(), {kWasCandidate, {telling.name()}});
+            tellCandidateCrash(telling, before.votes, crash->text);
+        // Whoever has begun a candidacy wants to see how it ends.
+        if (before.role == Role::candidate && role == Role::follower && before.term == now.term &&
+            prompted_.contains(state.id) && telling.sender() != 0 && state.leader == telling.sender())
+            telling.tellOfHost(StoryKind::detail, kRivalGivesUp, {telling.cluster.nameOf(state.leader)});
         if (before.role == Role::leader && telling.host->stopped)
             crashedLeader_ = state.id;
         if (role == Role::leader)
@@ -229,11 +256,16 @@ void Elections::noteRefusal(const Telling& telling) {
     if (!isHeldOff || ignored_.contains(asker))
         return;
     ignored_.insert(asker);
-    const Text text(telling.state().role == Role::leader
-                        ? QT_TRANSLATE_NOOP("text", "%1 still leads, and gives %2 no vote.")
-                        : QT_TRANSLATE_NOOP("text", "%1 has recently heard from its leader, and gives %2 no vote."),
-                    {telling.name(), telling.cluster.nameOf(asker)});
-    telling.tell(StoryKind::noWinner, text, {asker, telling.host->id()});
+    Text text(telling.state().role == Role::leader
+                  ? QT_TRANSLATE_NOOP("text", "%1 still leads, and gives %2 no vote.")
+                  : QT_TRANSLATE_NOOP("text", "%1 has recently heard from its leader, and gives %2 no vote."),
+              {telling.name(), telling.cluster.nameOf(asker)});
+    // The step in which it asks is often folded away.
+    if (const ServerState& asking = telling.cluster.server(asker); asking.role == Role::preCandidate)
+        addSentences(text,
+                     {QT_TRANSLATE_NOOP("text", "%1 has only asked whether it could win, so it is still in term %2."),
+                      {telling.cluster.nameOf(asker), number(asking.persistent.currentTerm)}});
+    telling.tell(StoryKind::noWinner, std::move(text), {asker, telling.host->id()});
 }
 
 /// The commands that `voter` holds and `candidate` lacks. Looks at the end of a long log only.

@@ -43,11 +43,13 @@ Text textOfStops(StepRun run, const std::string& subject) {
 }
 
 /// Crashes, pauses or restarts that follow each other quickly are one step.
-Steps withCrashesAsOne(const Steps& steps, const Cluster& names) {
-    const auto continues = [](StepRun run, const StoryStep& next) {
-        return next.text.source == run.back().text.source && next.time - run.back().time < kQuickSuccession &&
-               (next.text.source == kCrashes || next.text.source == kIsPaused ||
-                (next.text.source == kRestarts && next.commands == run.back().commands));
+Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+        const StoryStep& last = run.back();
+        const bool areAlike =
+            (next.text.source == kCrashes || next.text.source == kRestarts) && next.commands == last.commands;
+        const bool stops = (next.text.source == kCrashes || next.text.source == kIsPaused) && !isPinned(last.event);
+        return next.text.source == last.text.source && next.time - last.time < kQuickSuccession && (areAlike || stops);
     };
     const auto firstCommit =
         std::find_if(steps.begin(), steps.end(), [](const StoryStep& each) { return each.kind == Kind::committed; });
@@ -196,7 +198,7 @@ Steps withActionsAsOne(const Steps& steps) {
 } // namespace
 
 Steps withActionsMerged(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
-    const Steps ofServers = withLossesAsOne(withCrashesAsOne(steps, names), names);
+    const Steps ofServers = withLossesAsOne(withCrashesAsOne(steps, names, isPinned), names);
     return withActionsAsOne(
         withLossesOfCrash(withCutsAsOne(withMovedPartitions(ofServers, isPinned), names, isPinned)));
 }

@@ -491,7 +491,10 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
         knownLeader(end) == 0 || !isPredictable(end))
         return {};
     const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
-    if (std::any_of(commit, steps.end(), isOf(Kind::leader)))
+    // Nobody doubts that after a handover.
+    const auto handovers =
+        std::count_if(commit, steps.end(), [](const StoryStep& each) { return each.text.source == kTransfers; });
+    if (std::count_if(commit, steps.end(), isOf(Kind::leader)) > handovers)
         return QT_TRANSLATE_NOOP("text", "Nothing that was committed is lost.");
     const auto fault =
         std::find_if(steps.begin(), steps.end(), [](const StoryStep& each) { return says(each.text, kKeepsMajority); });

@@ -88,7 +88,10 @@ inline constexpr const char* kFirstByClock =
 inline constexpr const char* kTimersAligned =
     QT_TRANSLATE_NOOP("text", "The election timers are set to run out together.");
 inline constexpr const char* kWasCandidate =
-    QT_TRANSLATE_NOOP("text", "%1 was a candidate, and its election ends with that.");
+    QT_TRANSLATE_NOOP("text", "%1 was a candidate, with %2 of the %3 votes that it needed.");
+inline constexpr const char* kRivalGivesUp =
+    QT_TRANSLATE_NOOP("text", "%1 hears from the winner %2, and becomes a follower.");
+inline constexpr const char* kRefusesWithoutLeader = QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses.");
 inline constexpr const char* kLearnsCommits =
     QT_TRANSLATE_NOOP("text", "%1 hears from %2 how much is committed, and applies %3 again.");
 inline constexpr const char* kLedBefore =
@@ -142,7 +145,7 @@ inline constexpr const char* kReadMisses =
 inline constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
 inline constexpr const char* kHasNoAnswer = QT_TRANSLATE_NOOP("text", "The client gets no answer.");
 inline constexpr const char* kAppendsDuplicate =
-    QT_TRANSLATE_NOOP("text", "%1 takes it for a new command, although it repeats entry %2.");
+    QT_TRANSLATE_NOOP("text", "%1 treats it as a new command, although it repeats entry %2.");
 inline constexpr const char* kExecutedAgain =
     QT_TRANSLATE_NOOP("text", "So the command of entry %1 is executed a second time.");
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
@@ -153,10 +156,11 @@ inline constexpr const char* kSomeCommitted =
     QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and they are committed.");
 inline constexpr const char* kSeveralCrash = QT_TRANSLATE_NOOP("text", "%1 crash.");
 inline constexpr const char* kWins = QT_TRANSLATE_NOOP("text", "%1 wins term %2.");
-inline constexpr const char* kWinsAfterFailure = QT_TRANSLATE_NOOP("text", "After a failed election, %1 wins term %2.");
+inline constexpr const char* kWinsAfterFailure =
+    QT_TRANSLATE_NOOP("text", "After term %3 without a winner, %1 wins term %2.");
 //: The last number is 2 or more
 inline constexpr const char* kWinsAfterFailures =
-    QT_TRANSLATE_NOOP("text", "After %3 failed elections, %1 wins term %2.");
+    QT_TRANSLATE_NOOP("text", "After %3 terms without a winner, %1 wins term %2.");
 inline constexpr const char* kWinsAfterMoreFailures =
     QT_TRANSLATE_NOOP("text", "After more failed elections, %1 wins term %2.");
 inline constexpr const char* kTimesOutWithVote =

@@ -214,6 +214,9 @@ static Text deafFollowerText(const Telling& telling) {
     const Host* host = cluster.findHost(follower);
     if (!host || !host->isActive() || !reachesMajority(cluster, follower, MessageKind::requestVote))
         return {};
+    // With these options, the others refuse it as long as they hear the leader.
+    if (cluster.options().preVote || cluster.options().leaderStickiness)
+        return {QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader."), {cluster.nameOf(follower)}};
     return {kNoLongerHears, {cluster.nameOf(follower)}};
 }
 

@@ -131,12 +131,12 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
     return all;
 }
 
-std::optional<std::size_t> commandDuring(const std::vector<StoryStep>& steps, std::size_t election) {
+std::optional<std::size_t> actionDuring(const std::vector<StoryStep>& steps, std::size_t election) {
     std::size_t next = election + 1;
     while (next < steps.size() && steps[next].kind == Kind::detail)
         ++next;
-    const bool isSo =
-        steps[election].kind == Kind::election && next < steps.size() && steps[next].kind == Kind::command;
+    const bool isSo = steps[election].kind == Kind::election && next < steps.size() &&
+                      (steps[next].kind == Kind::command || says(steps[next].text, kWasCandidate));
     return isSo ? std::optional(next) : std::nullopt;
 }
 
@@ -173,8 +173,8 @@ static std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
         // Once the first leader is gone, a commit needs the election of the one who makes it.
         if (step.kind == Kind::committed && hasChangedLeader)
             causes[i].insert(elected);
-        if (const auto command = commandDuring(steps, i))
-            causes[*command].insert(i);
+        if (const auto action = actionDuring(steps, i))
+            causes[*action].insert(i);
         // Majorities are counted among those voters from then on.
         if (lastChange && step.kind != Kind::standing)
             causes[i].insert(*lastChange);
@@ -229,7 +229,7 @@ std::set<EventIndex> beyondRoutine(const std::vector<StoryStep>& steps, const st
     const std::vector<int> importances = importancesOf(steps, kept);
     std::set<EventIndex> events;
     for (std::size_t i = 0; i < steps.size(); ++i) {
-        if (importances[i] >= importanceOf(Kind::action) || steps[i].kind == Kind::command || commandDuring(steps, i))
+        if (importances[i] >= importanceOf(Kind::action) || steps[i].kind == Kind::command || actionDuring(steps, i))
             events.insert(steps[i].event);
     }
     return events;

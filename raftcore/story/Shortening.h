@@ -14,9 +14,9 @@ namespace raft {
 /// The higher, the longer a step of this kind is kept.
 int importanceOf(StoryKind kind);
 
-/// If this step begins an election, and a command arrives before its outcome: that command's position. Its picture
-/// shows a candidate, so it needs this step.
-std::optional<std::size_t> commandDuring(const std::vector<StoryStep>& steps, std::size_t election);
+/// If this step begins an election, and a command arrives or a candidate crashes before its outcome: the position of
+/// that step. It is about a candidate, so it needs this one.
+std::optional<std::size_t> actionDuring(const std::vector<StoryStep>& steps, std::size_t election);
 
 /// The positions of the steps in the order in which they are left out where there is no room: the least important
 /// first, but never the cause of a step that is still there. The steps of the events in `kept` go late, and the final

@@ -124,8 +124,13 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     if (now == Prospect::electionPossible)
         return leader == 0 ? QT_TRANSLATE_NOOP("text", "The heartbeats stop, and nobody leads.")
                            : QT_TRANSLATE_NOOP("text", "The others will hear nothing from their leader.");
-    // A higher term within reach is about to end its rule.
-    if (now == Prospect::unknown || furthestAhead(cluster, leader, MessageKind::appendEntries) != leader)
+    // A higher term within reach or under way is about to end its rule.
+    const auto deposes = [&](const InFlight& each) {
+        return each.message->to == leader && each.message->kind() == MessageKind::requestVote &&
+               each.fate == LossReason::none && each.message->term > cluster.server(leader).persistent.currentTerm;
+    };
+    if (now == Prospect::unknown || furthestAhead(cluster, leader, MessageKind::appendEntries) != leader ||
+        std::any_of(cluster.inFlight().begin(), cluster.inFlight().end(), deposes))
         return {};
     const ServerSet voters = cluster.server(leader).configuration.allVoters();
     return {before == Prospect::leaderHasMajority ? kKeepsMajority : kReachesAgain,
@@ -187,9 +192,11 @@ Text standingOf(const Cluster& cluster) {
     ServerSet paused;
     ServerSet unreached;
     bool isAllKnown = true;
+    bool hasCandidate = false;
     const Prospect prospect = prospectOf(cluster);
     for (const Host& host : cluster.hosts()) {
         isAllKnown = isAllKnown && host.knows(part::kRole);
+        hasCandidate = hasCandidate || (host.isActive() && host.server.state().role == Role::candidate);
         // That a server is down no longer matters once it is removed.
         if (!host.isActive() && leader != 0 && !cluster.server(leader).configuration.members().contains(host.id()))
             continue;
@@ -204,6 +211,8 @@ Text standingOf(const Cluster& cluster) {
     Text text;
     if (leader != 0 && prospect != Prospect::leaderLacksMajority)
         text = leaderText(cluster, *cluster.findHost(leader));
+    else if (leader == 0 && isAllKnown && prospect == Prospect::electionPossible && hasCandidate)
+        text = QT_TRANSLATE_NOOP("text", "Nobody leads, and an election is under way.");
     else if (leader == 0 && isAllKnown)
         text = prospect == Prospect::electionPossible && cluster.timing().electionTimers == TimerMode::automatic
                    ? QT_TRANSLATE_NOOP("text", "Nobody leads, and the election timers run down.")

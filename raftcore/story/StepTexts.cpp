@@ -24,7 +24,7 @@ bool isVictory(const Text& text) {
 
 bool leavesNoTrace(const StoryStep& step) {
     return step.kind == Kind::detail && step.text.source != kEndsJoint && step.text.source != kAsksThoughRemoved &&
-           !tellsLastMessage(step.text) && !says(step.text, kRemembersVote);
+           !tellsLastMessage(step.text) && !says(step.text, kRemembersVote) && step.text.source != kRivalGivesUp;
 }
 
 Keeping keepingOf(const StoryStep& step) {
@@ -155,7 +155,7 @@ Text shortestTextOf(const StoryStep& step) {
         return commitOf(step);
     if (step.kind == Kind::committed && text.source == kSent)
         return step.text.next.front();
-    if (step.kind == Kind::committed || text.source == kHeldUnheard)
+    if (step.kind == Kind::committed || text.source == kHeldUnheard || text.source == kRivalGivesUp)
         return text;
     if (isRefusedForItsLog(step))
         return shortRefusalOf(step);
@@ -233,6 +233,11 @@ static bool explainsNext(const StoryStep& step, const StoryStep& next, bool isAl
 
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     const bool isRefusal = step.kind == Kind::command && !step.commands.empty() && step.commands.front().index == 0;
+    // The picture shows that server with a crown.
+    if (says(step.text, kRefusesWithoutLeader) && next.kind == Kind::leader &&
+        next.servers.front() == step.servers.front())
+        return {QT_TRANSLATE_NOOP("text", "A client sends %2 to %1 before the election is won, and is refused."),
+                step.text.arguments};
     // The picture has its majority back, so the loss is told as something past.
     if (const auto back = std::find_if(next.text.next.begin(), next.text.next.end(), bringsMajorityBack);
         isAlone && step.kind == Kind::action && back != next.text.next.end()) {

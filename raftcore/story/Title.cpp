@@ -245,6 +245,28 @@ static bool isAboutRestart(const Search& run) {
 /// Whether a leader crashes with commands that it has not committed.
 static bool leavesOpen(const StoryStep& step) { return step.text.source == story::kCrashes && !step.commands.empty(); }
 
+/// Empty if the members stay, and no learner matters.
+static Text titleOfMembers(const Search& run, const std::vector<Action>& actions) {
+    const auto endsChange = [](const StoryStep& each) { return each.text.source == story::kChangeCommitted; };
+    const auto faults = std::count_if(actions.begin(), actions.end(), disturbs);
+    const auto changes = std::count_if(run.steps.begin(), run.steps.end(), endsChange);
+    if (run.follows(run.saying(story::kAsksThoughRemoved), StoryKind::stepsDown) && changes <= 1 && faults <= 1)
+        return QT_TRANSLATE_NOOP("text", "A removed server disturbs the cluster");
+    if (run.says(story::kIsNoVoter) && changes == 1)
+        return QT_TRANSLATE_NOOP("text", "A leader removes itself, and then steps down");
+    if (run.says(story::kIsToBeLearner) && changes == 1)
+        return QT_TRANSLATE_NOOP("text", "A voter becomes a learner, and no longer counts");
+    if (run.has(StoryKind::configuration) || run.says(story::kIsToJoin))
+        //: Before a list such as "a partition and 2 crashes"
+        return faults > 1
+                   ? Text(QT_TRANSLATE_NOOP("text", "Changing the members under faults: %1"), {faultsIn(actions)})
+                   : Text(QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster"));
+    if (run.says(story::kJoinsAsLearner) || run.says(story::kJoinAsLearners) ||
+        (run.has(StoryKind::stuck) && run.mentions(story::kLearnerDoesNotCount)))
+        return QT_TRANSLATE_NOOP("text", "A learner gets the log, but does not count");
+    return {};
+}
+
 /// The rarer a thing is, the more likely the run was made for it. Empty if it has nothing rare.
 static Text titleOfRareThings(const Search& run, const std::vector<Action>& actions) {
     if (run.says(story::kLosesDisk))
@@ -264,24 +286,17 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
     if (run.has(StoryKind::violation))
         return {QT_TRANSLATE_NOOP("text", "A run that breaks %1"),
                 {run.first(StoryKind::violation)->text.arguments.front()}};
-    const auto endsChange = [](const StoryStep& each) { return each.text.source == story::kChangeCommitted; };
+    if (Text title = titleOfMembers(run, actions); !title.empty())
+        return title;
     const auto faults = std::count_if(actions.begin(), actions.end(), disturbs);
-    const auto changes = std::count_if(run.steps.begin(), run.steps.end(), endsChange);
-    if (run.follows(run.saying(story::kAsksThoughRemoved), StoryKind::stepsDown) && changes <= 1 && faults <= 1)
-        return QT_TRANSLATE_NOOP("text", "A removed server disturbs the cluster");
-    if (run.says(story::kIsNoVoter) && changes == 1)
-        return QT_TRANSLATE_NOOP("text", "A leader removes itself, and then steps down");
-    if (run.says(story::kIsToBeLearner) && changes == 1)
-        return QT_TRANSLATE_NOOP("text", "A voter becomes a learner, and no longer counts");
-    if (run.has(StoryKind::configuration) || run.says(story::kIsToJoin))
-        //: Before a list such as "a partition and 2 crashes"
-        return faults > 1
-                   ? Text(QT_TRANSLATE_NOOP("text", "Changing the members under faults: %1"), {faultsIn(actions)})
-                   : Text(QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster"));
-    if (run.says(story::kJoinsAsLearner) || run.says(story::kJoinAsLearners))
-        return QT_TRANSLATE_NOOP("text", "A learner gets the log, but does not count");
     if (const auto refusal = run.saying(story::kHasVoted); refusal != run.steps.end() && !refusal->text.next.empty())
         return QT_TRANSLATE_NOOP("text", "A vote survives a crash");
+    // Among other actions, a single refusal is only a sign of who leads.
+    const auto redirects = std::count_if(run.steps.begin(), run.steps.end(), [](const StoryStep& each) {
+        return story::says(each.text, story::kRedirects);
+    });
+    if (redirects > (faults > 0 || run.says(story::kTransfers) ? 1 : 0) && !run.has(StoryKind::read))
+        return QT_TRANSLATE_NOOP("text", "Only the leader takes commands");
     if (run.says(story::kTransfers) && run.says(story::kIsShutDown))
         return QT_TRANSLATE_NOOP("text", "A leader hands over before it is shut down");
     // One fault makes a handover fail. With others, it is only how the run begins.
@@ -289,10 +304,6 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return faults > (run.says(story::kCrashes) || run.says(story::kGivesUpTransfer) ? 1 : 0)
                    ? titleOfFaults(actions)
                    : titleOfTransfer(run);
-    const auto count = [&run](const char* sentence) {
-        return std::count_if(run.steps.begin(), run.steps.end(),
-                             [sentence](const StoryStep& each) { return story::says(each.text, sentence); });
-    };
     if (run.mentions(story::kWasCandidate) && !run.has(StoryKind::noMajority) && !run.has(StoryKind::lost))
         return QT_TRANSLATE_NOOP("text", "A candidate crashes during its election");
     if (run.mentions(story::kFirstByClock))
@@ -303,10 +314,6 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "A retry can execute a command twice");
     if (Text title = titleOfActions(actions); !title.empty())
         return title;
-    // Among faults, a single refusal is only a sign of who leads.
-    if (count(story::kRedirects) > (std::any_of(actions.begin(), actions.end(), disturbs) ? 1 : 0) &&
-        !run.has(StoryKind::read))
-        return QT_TRANSLATE_NOOP("text", "Only the leader takes commands");
     if (run.has(StoryKind::snapshot))
         return run.follows(run.first(StoryKind::snapshot), StoryKind::caughtUp)
                    ? QT_TRANSLATE_NOOP("text", "Catching up after a snapshot")

@@ -385,7 +385,7 @@ scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usu
     look.options.layout = layout_;
     look.options.rowOrder = rowOrder_;
     look.options.showKeys = isAboutReads();
-    look.options.centersRows = settings_.endsOnOutcome && tellsOwnStory();
+    look.options.isOfStory = settings_.endsOnOutcome && tellsOwnStory();
     // The story hardly speaks of applying, so that mark would mostly go unexplained.
     look.options.showsApplied = !settings_.endsOnOutcome || !tellsOwnStory() || settings_.parts;
     return look;

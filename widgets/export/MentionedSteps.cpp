@@ -95,11 +95,22 @@ private:
 
     ExportedStep& listing(const raft::StoryStep& step) { return listingOf(step, branch_, steps_); }
 
+    /// A figure that opens on a leader's crash shows no crown, so its text has to say who has led.
+    [[nodiscard]] bool isLeaderThatCrashesFirst(const raft::StoryStep& step) const {
+        if (use_ != StepsFor::figure || &step != story_.data() || step.kind != Kind::leader)
+            return false;
+        const auto first = std::ranges::find_if(
+            story_, [this](const raft::StoryStep& each) { return listingOf(each, branch_, steps_).isProposed; });
+        return first != story_.end() &&
+               (first->text.source == raft::story::kCrashes || first->text.source == raft::story::kSeveralCrash) &&
+               std::ranges::count(first->servers, step.servers.front()) > 0;
+    }
+
     [[nodiscard]] bool mustBeNamed(const raft::StoryStep& step, bool hasBegun) const {
-        const bool isKept = raft::commandDuring(story_, static_cast<std::size_t>(&step - story_.data())) ||
+        const bool isKept = raft::actionDuring(story_, static_cast<std::size_t>(&step - story_.data())) ||
                             !raft::shortestTextOf(step).empty() ||
                             (step.kind == Kind::committed && missing_.size() < kMostMissing);
-        return step.isAction() || (isKept && hasBegun);
+        return step.isAction() || (isKept && hasBegun) || isLeaderThatCrashesFirst(step);
     }
 
     /// An author's words that no other text takes in need a picture of their own.
@@ -118,13 +129,6 @@ private:
             std::ranges::copy_if(missing_, std::back_inserter(later), isArrival);
             std::erase_if(missing_, isArrival);
         }
-        // A figure that opens on a leader's crash shows no crown.
-        if (const raft::StoryStep& first = story_.front();
-            !std::exchange(hasPicture_, true) && use_ == StepsFor::figure && first.kind == Kind::leader &&
-            &first != &step &&
-            (step.text.source == raft::story::kCrashes || step.text.source == raft::story::kSeveralCrash) &&
-            std::ranges::count(step.servers, first.servers.front()) > 0 && !source_.tickAt(listing(first).moment))
-            missing_.insert(missing_.begin(), &first);
         Missing named = worthNaming(missing_, step);
         // An author's text may replace what was said of the way there, but an action is added unless it has that.
         const auto isCovered = [&](const raft::StoryStep* each) {
@@ -190,7 +194,6 @@ private:
     ExportedSteps& steps_;
     /// Since the last picture.
     Missing missing_;
-    bool hasPicture_ = false;
 };
 
 } // namespace

@@ -156,9 +156,10 @@ TEST_F(EditingSteps, AStepThatIsOnlyNamedHasHalfATickAndCanBeDropped) {
     while (row < list_->count() && list_->item(row)->checkState() != Qt::PartiallyChecked)
         ++row;
     ASSERT_LT(row, list_->count());
-    const QString words = list_->item(row)->text().section(". ", 0, 0);
+    const QString words = list_->item(row)->text().section(". ", 0, 0).section(" with ", 0, 0);
     const qsizetype named = ticked().filter(words).size();
-    EXPECT_TRUE(named > 0 && dialog_->findChild<QWidget*>("namedHint")->isVisible());
+    EXPECT_GT(named, 0) << words.toStdString() << " in " << ticked().join('\n').toStdString();
+    EXPECT_TRUE(dialog_->findChild<QWidget*>("namedHint")->isVisible());
     for (const Qt::CheckState next : {Qt::Checked, Qt::Unchecked, Qt::PartiallyChecked}) {
         toggle(row);
         EXPECT_EQ(list_->item(row)->checkState(), next);

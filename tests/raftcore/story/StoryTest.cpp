@@ -79,7 +79,7 @@ TEST_F(Story, APartitionFoldsIntoItsActionsAndOutcomes) {
                      "The network splits, and cuts off S2 and S3. S2 still leads, but with only 2 of 5 servers it "
                      "cannot commit.\n"
                      "A client sends x=2 to S2. S2 can copy it only to S3, and cannot commit that.\n"
-                     "After 2 failed elections, S1 wins term 4. S2 has not heard of term 4, and still "
+                     "After 2 terms without a winner, S1 wins term 4. S2 has not heard of term 4, and still "
                      "acts as leader. The new leader does not hold x=2.\n"
                      "A client sends x=3 to S1, and it is committed. x=2 is lost: a different entry is committed in "
                      "its place.\n"

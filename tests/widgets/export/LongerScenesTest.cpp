@@ -166,7 +166,7 @@ TEST_F(LongerScenes, ARemovedServerNeitherCountsNorChangesTheEnd) {
     EXPECT_EQ(source_->title(), "Changing the members under faults: 2 crashes");
 }
 
-TEST_F(LongerScenes, AShortVideoShowsTheRepairThatReplacesEntriesAndKeepsAFewWordsOfReasons) {
+TEST_F(LongerScenes, AShortVideoShowsTheRepairAndKeepsAFewWordsOfReasons) {
     act(R"({"at": 262.799, "do": "partition", "groups": [[1, 4, 5], [2, 3]]},
            {"at": 510.244, "do": "submit", "server": "leader", "command": "set room 101"},
            {"at": 689.664, "do": "submit", "server": 3, "command": "set room 202"},
@@ -317,7 +317,7 @@ TEST_F(LongerScenes, ACandidateThatCountsTheOldVotersIsSaidToHaveMissedTheChange
     EXPECT_EQ(source_->title(), "Changing the members of a Raft cluster") << "the shutdown of S4 is no fault";
 }
 
-TEST_F(LongerScenes, ALeaderThatCrashesWithAnotherServerStillLeavesItsClientWaiting) {
+TEST_F(LongerScenes, ALeaderThatCrashesWithAnotherServerLeavesItsClientWaiting) {
     act(R"({"at": 300, "do": "submit", "server": 3, "command": "set x 1"},
            {"at": 302, "do": "stop", "server": 3},
            {"do": "stop", "server": 4},
@@ -439,7 +439,7 @@ TEST_F(LongerScenes, ANewLeaderLearnsOfItsPredecessorsLastCommitWithItsOwn) {
     EXPECT_TRUE(has(texts(), "Only now does S5 know of the earlier commit of seat=Ann"));
 }
 
-TEST_F(LongerScenes, AShortVideoKeepsAFailedElectionAndACommitRatherThanAStraggler) {
+TEST_F(LongerScenes, AShortVideoKeepsAFailedElectionAndACommitButNoStraggler) {
     act(R"({"event": 46, "time": 457842, "do": "submit", "server": "leader", "command": "set door open"},
            {"event": 73, "time": 563389, "do": "partition", "groups": [[1, 2], [3, 4]]},
            {"event": 79, "time": 615298, "do": "submit", "server": "leader", "command": "set door shut"},
@@ -555,7 +555,7 @@ TEST_F(LongerScenes, AVictoryDoesNotRepeatAFailedElectionThatWasTold) {
            {"event": 72, "time": 760889, "do": "timeout", "server": 1},
            {"event": 100, "time": 981325, "do": "submit", "server": "leader", "command": "set k 3"})",
         136, 3);
-    EXPECT_FALSE(has(texts(), "After a failed election")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "without a winner")) << raft::listOf(texts(), "\n");
     EXPECT_EQ(source_->title(), "One cut link deposes a healthy leader");
 }
 

@@ -92,7 +92,7 @@ TEST_F(MixedScenes, ACommandThatIsSentTwiceIsToldApartFromTheFirst) {
     act(write(346, "likes=41") + ", " + write(451, "cas likes 41 42") +
             R"(, {"at": 460, "do": "stop", "server": 3}, )" + write(643, "cas likes 41 42"),
         80);
-    EXPECT_TRUE(has(texts(), "takes it for a new command, although it repeats entry 2."));
+    EXPECT_TRUE(has(texts(), "treats it as a new command, although it repeats entry 2."));
     EXPECT_TRUE(has(texts(), "is committed twice. Entry 2 succeeds, so likes is now 42. Entry 3 fails"))
         << raft::listOf(texts(), "\n");
     EXPECT_FALSE(has(texts(), "from an earlier term")) << "its commit comes next";

@@ -124,8 +124,8 @@ struct ViewOptions {
     bool showKeys = false;
     /// Marks the committed entries that a server has applied.
     bool showsApplied = true;
-    /// Moves short rows to the middle of a slide. A lecture needs the room beside them to open a message.
-    bool centersRows = false;
+    /// For an export that tells the steps of a story, rather than only captions or a lecture.
+    bool isOfStory = false;
     /// For somebody who plays: each server in the ring shows the value that it changed last, and entries their
     /// commands.
     bool showsData = false;

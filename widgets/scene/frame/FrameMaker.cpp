@@ -247,6 +247,18 @@ static bool isOnlyLostForNow(const std::vector<FigureArrow>& arrows, const raft:
     });
 }
 
+/// Opposite messages share a line, so the cross of one would seem to stop the other.
+static void dropCrossesOnOtherArrows(std::vector<FigureArrow>& arrows) {
+    std::set<std::pair<raft::ServerId, raft::ServerId>> arriving;
+    for (const FigureArrow& each : arrows) {
+        if (!each.isLost)
+            arriving.emplace(each.message.message->from, each.message.message->to);
+    }
+    std::erase_if(arrows, [&arriving](const FigureArrow& each) {
+        return each.isLost && arriving.contains({each.message.message->to, each.message.message->from});
+    });
+}
+
 static constexpr std::uint16_t kMajorityMarks = raft::mark::kLeader | raft::mark::kCommit;
 
 /// The reply that completes a majority stands for all that belong to it.
@@ -307,6 +319,8 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
             (last.record.server == message.from || arrowUnderWay(flight, cluster).isLost))
             arrows.push_back(arrowUnderWay(flight, cluster));
     }
+    if (isFault)
+        dropCrossesOnOtherArrows(arrows);
     if (isRoutine || !last.message)
         return arrows;
     // The reply that makes a leader go on with a change of members is about something else.

@@ -180,6 +180,10 @@ void SheetMaker::leaveOut(Frame& frame) const {
     if (frame.options.isRecording && events > 0 &&
         (timeline_.history().record(events - 1).marks & raft::mark::kCommit) != 0)
         frame.committer = timeline_.history().record(events - 1).server;
+    // The words of one step must not change the pictures of later ones.
+    if (const raft::Bookmark* last = timeline_.tree().bookmarkAt(timeline_.moment());
+        frame.options.isOfStory && last && last->events < events)
+        frame.captioned = {};
     if (state_.isSettled)
         frame.losses.clear();
     if (state_.isStill || state_.isSettled)

@@ -215,7 +215,8 @@ double indentOf(double room, const LogGeometry& logs, const Frame& frame) {
     constexpr double kWidestCell = 1.5;
     constexpr double kLargestLetters = 0.25;
     const StageRoom& kept = frame.options.room;
-    if (!frame.options.centersRows || !frame.options.presentation || kept.servers == 0)
+    // A lecture needs the room beside the logs to open a message.
+    if (!frame.options.isOfStory || !frame.options.presentation || kept.servers == 0)
         return 0;
     const double letters = std::max(logs.texts.least, kLargestLetters * logs.cell.height);
     const double cell = std::max(kWidestCell * logs.cell.height, (kept.command + 2) * letters);
