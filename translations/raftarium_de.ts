@@ -31675,11 +31675,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation> erzwungene Timeouts</translation>
     </message>
     <message>
-        <source>waits</source>
-        <extracomment>Beside a message for a server that is paused</extracomment>
-        <translation>wartet</translation>
-    </message>
-    <message>
         <source>%1 is removed, and does not count.</source>
         <translation>%1 ist entfernt und zählt nicht.</translation>
     </message>
@@ -31921,6 +31916,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A client sends %2 to %1 before the election is won, and is refused.</source>
         <translation>Ein Client sendet %2 an %1, bevor die Wahl gewonnen ist, und wird abgewiesen.</translation>
+    </message>
+    <message>
+        <source>After two refusals, it tries from index %1 instead of %2.</source>
+        <translation>Nach zwei Ablehnungen versucht er es ab Index %1 statt %2.</translation>
+    </message>
+    <message>
+        <source>A change of members can be undone until it is committed</source>
+        <translation>Eine Änderung der Mitglieder kann bis zu ihrem Commit zurückgenommen werden</translation>
+    </message>
+    <message>
+        <source>A new leader repairs a follower&apos;s log</source>
+        <translation>Ein neuer Leader repariert das Log eines Followers</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s log conflicts with %3, so %1 takes %2 instead.</source>
+        <translation>Das Log des Leaders steht im Konflikt mit %3, also übernimmt %1 stattdessen %2.</translation>
     </message>
 </context>
 </TS>

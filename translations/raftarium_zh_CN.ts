@@ -31643,11 +31643,6 @@ Click to go to the event that wrote it.</source>
         <translation> 次强制超时</translation>
     </message>
     <message>
-        <source>waits</source>
-        <extracomment>Beside a message for a server that is paused</extracomment>
-        <translation>等待中</translation>
-    </message>
-    <message>
         <source>%1 is removed, and does not count.</source>
         <translation>%1 已被移除，不计入。</translation>
     </message>
@@ -31889,6 +31884,22 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A client sends %2 to %1 before the election is won, and is refused.</source>
         <translation>客户端在选举获胜之前把 %2 发给 %1，被拒绝了。</translation>
+    </message>
+    <message>
+        <source>After two refusals, it tries from index %1 instead of %2.</source>
+        <translation>被拒绝两次后，它改从索引 %1 而不是 %2 开始尝试。</translation>
+    </message>
+    <message>
+        <source>A change of members can be undone until it is committed</source>
+        <translation>成员变更在提交之前可能被撤销</translation>
+    </message>
+    <message>
+        <source>A new leader repairs a follower&apos;s log</source>
+        <translation>新领导者修复跟随者的日志</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s log conflicts with %3, so %1 takes %2 instead.</source>
+        <translation>领导者的日志与 %3 冲突，所以 %1 改用 %2。</translation>
     </message>
 </context>
 </TS>

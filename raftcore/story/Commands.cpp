@@ -196,6 +196,8 @@ void Commands::noteDeletions(const Telling& telling, Index from) {
         }
         each = open.holders.empty() ? doomed_.erase(each) : std::next(each);
     }
+    std::sort(justDeleted_.begin(), justDeleted_.end(),
+              [](const IndexedEntry& a, const IndexedEntry& b) { return a.index < b.index; });
     if (news.empty() || telling.cluster.justDeleted().first == 0)
         return;
     Text text(QT_TRANSLATE_NOOP("text", "%1 deletes %2, because the leader's log has something else there."),

@@ -316,20 +316,12 @@ void placeFailedElections(Text& victory, bool areTold) {
     victory.arguments.back() = failures.arguments.front();
 }
 
-/// Whether these steps tell of a candidate without a majority since the last leader. Its attempts are not counted.
-static bool endsWithoutMajority(StepRun steps) {
-    const auto last = std::find_if(steps.rbegin(), steps.rend(), [](const StoryStep& each) {
-        return each.kind == Kind::leader || each.kind == Kind::noMajority;
+/// Whether these steps have one of this kind since the last leader.
+bool hasSinceLastLeader(StepRun steps, Kind kind) {
+    const auto last = std::find_if(steps.rbegin(), steps.rend(), [kind](const StoryStep& each) {
+        return each.kind == Kind::leader || each.kind == kind;
     });
-    return last != steps.rend() && last->kind == Kind::noMajority;
-}
-
-/// Whether these steps tell of an election without a winner since the last leader.
-bool endsWithFailure(StepRun steps) {
-    const auto last = std::find_if(steps.rbegin(), steps.rend(), [](const StoryStep& each) {
-        return each.kind == Kind::leader || each.kind == Kind::noWinner;
-    });
-    return last != steps.rend() && last->kind == Kind::noWinner;
+    return last != steps.rend() && last->kind == kind;
 }
 
 /// Whether these steps end with a split vote, or with the next candidacies that nobody has had a hand in.
@@ -368,10 +360,11 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
         };
         std::erase_if(text.next, isCounted);
         const bool breaksTie = isVictory(text) && endsWithSplitVote(StepRun(steps).first(i));
-        placeFailedElections(text, breaksTie || endsWithFailure(StepRun(steps).first(i)));
-        if (text.source == kWinsAfterFailures && endsWithoutMajority(StepRun(steps).first(i)))
+        placeFailedElections(text, breaksTie || hasSinceLastLeader(StepRun(steps).first(i), Kind::noWinner));
+        // The attempts of a candidate without a majority are not counted.
+        if (text.source == kWinsAfterFailures && hasSinceLastLeader(StepRun(steps).first(i), Kind::noMajority))
             text.source = kWinsAfterMoreFailures;
-        else if (text.source == kWinsAfterFailure && endsWithoutMajority(StepRun(steps).first(i)))
+        else if (text.source == kWinsAfterFailure && hasSinceLastLeader(StepRun(steps).first(i), Kind::noMajority))
             text.source = kWins;
         if (says(text, kNeedsBothMajorities) && std::exchange(isJointExplained, true))
             std::erase(text.next, Text(kNeedsBothMajorities));
@@ -425,6 +418,16 @@ Steps withoutDoubles(const Steps& steps) {
     return mergedRuns(steps, continues, [](StepRun run) { return run.back(); });
 }
 
+/// The first sentence of a catch-up. If a command is lost by it, the conflict is the news.
+Text replacementText(const Text& catchUp) {
+    const auto loss =
+        std::find_if(catchUp.next.begin(), catchUp.next.end(), [](const Text& each) { return each.source == kGaveUp; });
+    if (catchUp.source != kHasCaughtUp || loss == catchUp.next.end())
+        return firstSentenceOf(catchUp);
+    return {QT_TRANSLATE_NOOP("text", "The leader's log conflicts with %3, so %1 takes %2 instead."),
+            {catchUp.arguments[0], catchUp.arguments[1], loss->arguments.back()}};
+}
+
 Steps withOneStepPerEvent(const Steps& steps) {
     const auto continues = [](StepRun run, const StoryStep& next) { return next.event == run.back().event; };
     return mergedRuns(steps, continues, [](StepRun run) {
@@ -445,7 +448,7 @@ Steps withOneStepPerEvent(const Steps& steps) {
             all.text = run.front().text;
             addSentences(all.text, firstSentenceOf(run.back().text));
         } else if (run.size() == 2 && run.front().kind == Kind::lost && run.back().kind == Kind::caughtUp) {
-            all.text = firstSentenceOf(run.back().text);
+            all.text = replacementText(run.back().text);
             addSentences(all.text, run.front().text);
         }
         return all;

@@ -193,7 +193,7 @@ void Followers::followReturn(const Telling& telling) {
 }
 
 /// `names` are those of the leader and the follower.
-static Text searchText(const Because& stepBack, const std::vector<std::string>& names) {
+static Text searchText(const Because& stepBack, bool isSecond, Index first, const std::vector<std::string>& names) {
     Text text(stepBack.reason == Reason::nextSkippedBack
                   ? QT_TRANSLATE_NOOP(
                         "text", "%1 looks for the last entry that it shares with %2, and goes back by whole terms.")
@@ -201,8 +201,10 @@ static Text searchText(const Because& stepBack, const std::vector<std::string>& 
                         "text", "%1 looks for the last entry that it shares with %2, and goes back entry by entry."),
               names);
     addSentences(text,
-                 {QT_TRANSLATE_NOOP("text", "After a refusal, it tries from index %1 instead of %2."),
-                  {number(stepBack.values[of::PeerIndex::after]), number(stepBack.values[of::PeerIndex::before])}});
+                 {isSecond ? QT_TRANSLATE_NOOP("text", "After two refusals, it tries from index %1 instead of %2.")
+                           : QT_TRANSLATE_NOOP("text", "After a refusal, it tries from index %1 instead of %2."),
+                  {number(stepBack.values[of::PeerIndex::after]),
+                   number(isSecond ? first : stepBack.values[of::PeerIndex::before])}});
     return text;
 }
 
@@ -227,6 +229,8 @@ void Followers::observeLeader(const Telling& telling) {
         const bool skips = because.reason == Reason::nextSkippedBack &&
                            follower->server.state().persistent.log.lastIndex() > because.values[of::PeerIndex::after];
         Repair& repair = repairOf(peer);
+        if (isBack && repair.stepsBack == 0)
+            repair.searchedFrom = because.values[of::PeerIndex::before];
         const std::vector<std::string> names{telling.name(), telling.cluster.nameOf(peer)};
         if (!isBack && follower->isActive() && !std::exchange(repair.getsSnapshot, true))
             telling.tell(
@@ -238,8 +242,10 @@ void Followers::observeLeader(const Telling& telling) {
         else if (isBack && (++repair.stepsBack == 2 || skips) &&
                  std::exchange(repairTerm_, state.persistent.currentTerm) != state.persistent.currentTerm)
             // For a server that joins with an empty log, that is routine.
-            telling.tell(StoryKind::repair, searchText(because, names), {state.id, peer}).isMinor =
-                !state.configuration.isVoter(peer);
+            telling
+                .tell(StoryKind::repair, searchText(because, repair.stepsBack == 2, repair.searchedFrom, names),
+                      {state.id, peer})
+                .isMinor = !state.configuration.isVoter(peer);
     }
 }
 

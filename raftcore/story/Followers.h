@@ -20,7 +20,9 @@ private:
         /// The first index that it lacked.
         Index from = 0;
         std::vector<IndexedEntry> gaveUp{};
+        /// How often the leader has gone back, and the index at which it began.
         std::size_t stepsBack = 0;
+        Index searchedFrom = 0;
         bool getsSnapshot = false;
         bool hasSnapshot = false;
         std::size_t installed = 0;

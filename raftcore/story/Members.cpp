@@ -107,10 +107,8 @@ void Members::observe(const Telling& telling) {
         else if (because.reason == Reason::transferGivenUp)
             tellFailedTransfer(telling, because);
         else if (because.reason == Reason::configurationRolledBack && !std::exchange(isRollbackTold_, true))
-            telling.tellOfHost(
-                StoryKind::configuration,
-                QT_TRANSLATE_NOOP("text", "%1 deletes a change of members, and goes back to the voters %2."),
-                {serverNames(telling.state().configuration.voters, telling.cluster)});
+            telling.tellOfHost(StoryKind::configuration, kRollsBack,
+                               {serverNames(telling.state().configuration.voters, telling.cluster)});
     }
 }
 

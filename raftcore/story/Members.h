@@ -25,6 +25,8 @@ inline constexpr const char* kEndsJoint =
 
 inline constexpr const char* kCountsAtOnce =
     QT_TRANSLATE_NOOP("text", "%1 uses the new voters %2 at once, so a majority is now %3 of %4.");
+inline constexpr const char* kRollsBack =
+    QT_TRANSLATE_NOOP("text", "%1 deletes a change of members, and goes back to the voters %2.");
 inline constexpr const char* kChangeCommitted =
     QT_TRANSLATE_NOOP("text", "The change is committed: %1 are the voters.");
 

@@ -250,6 +250,8 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     }
     if (isRefusal || step.text.source == kChangeCommitted || (isAlone && step.text.source == kSeveralCrash))
         return briefTextOf(step);
+    if (isAlone && tellsSendingAndCommit(step))
+        return firstSentenceOf(step.text);
     // The commit names the same commands.
     if (step.text.source == kHasCaughtUp && next.kind == Kind::committed && next.commands == step.commands)
         return {QT_TRANSLATE_NOOP("text", "%1 catches up."), step.text.arguments};

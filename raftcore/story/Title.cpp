@@ -254,6 +254,8 @@ static Text titleOfMembers(const Search& run, const std::vector<Action>& actions
         return QT_TRANSLATE_NOOP("text", "A removed server disturbs the cluster");
     if (run.says(story::kIsNoVoter) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A leader removes itself, and then steps down");
+    if (run.says(story::kRollsBack) && changes == 0)
+        return QT_TRANSLATE_NOOP("text", "A change of members can be undone until it is committed");
     if (run.says(story::kIsToBeLearner) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A voter becomes a learner, and no longer counts");
     if (run.has(StoryKind::configuration) || run.says(story::kIsToJoin))
@@ -440,8 +442,11 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
         return QT_TRANSLATE_NOOP("text", "A short fault causes no election, but a long one does");
     if (nextLeader == steps.end())
         return titleOfOneTerm(run);
-    const Text title = titleOfChange({leading, nextLeader});
-    return title.empty() ? titleOfFaults(actions) : title;
+    if (Text title = titleOfChange({leading, nextLeader}); !title.empty())
+        return title;
+    return run.follows(nextLeader, StoryKind::repair)
+               ? QT_TRANSLATE_NOOP("text", "A new leader repairs a follower's log")
+               : titleOfFaults(actions);
 }
 
 Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {

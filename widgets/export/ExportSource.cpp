@@ -255,8 +255,12 @@ void ExportSource::goOnToOutcome() {
     const raft::Time latest = end.now() + kLongestWait;
     const raft::StoryBook::Future future = raft::StoryBook(timeline_).ahead(
         kMostEvents, [latest](const raft::StoryBook::Future& soFar) { return soFar.end.now() > latest; });
-    // One election at most. In a cluster that was at rest, or after one that was lost, even that would be a new story.
-    int leaders = raft::story::isSettled(end) || hasRefusedCandidate(end) ? 0 : 1;
+    // One election at most. If the last action has had its outcome, even that would be a new story.
+    const raft::BranchHistory& history = timeline_.history();
+    const bool hasCommitted =
+        raft::story::prospectOf(end) == raft::story::Prospect::leaderHasMajority &&
+        history.previous(to_, {raft::mark::kCommit}) > history.previous(to_, {raft::mark::kAction});
+    int leaders = raft::story::isSettled(end) || hasRefusedCandidate(end) || hasCommitted ? 0 : 1;
     for (const raft::StoryStep& step : future.steps) {
         const bool beginsElection = step.kind == Kind::election || step.kind == Kind::leader ||
                                     step.text.source == raft::story::kAsksThoughRemoved;

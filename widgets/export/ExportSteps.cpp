@@ -118,6 +118,15 @@ void letOutcomeEnd(const Story& story, raft::BranchId branch, ExportedSteps& ste
     standing.shortest.clear();
 }
 
+/// Whether a server has refused the first command of this step, which is one of `story`.
+bool wasRefusedBefore(const raft::StoryStep& step, const Story& story) {
+    const std::string command = step.commands.front().entry.command()->text();
+    return std::any_of(story.data(), &step, [&command](const raft::StoryStep& each) {
+        return each.kind == raft::StoryKind::command && !each.commands.empty() && each.commands.front().index == 0 &&
+               each.commands.front().entry.command()->text() == command;
+    });
+}
+
 /// `step` is one of `story`.
 scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const Story& proposed, bool isRoutine,
                          const raft::BranchHistory& history) {
@@ -131,6 +140,9 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
                            .keeping = raft::keepingOf(step)};
     if (raft::leavesNoTrace(step))
         parts.shortest.clear();
+    // Otherwise the attempt that was refused would seem to be committed.
+    if (raft::tellsSendingAndCommit(step) && wasRefusedBefore(step, story))
+        parts.shortest = parts.brief;
     // Otherwise a follower would turn into a candidate of a later term without a word.
     if (step.kind == raft::StoryKind::noMajority)
         parts.shortest = words.say(raft::firstSentenceOf(step.text));

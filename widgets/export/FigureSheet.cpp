@@ -212,12 +212,13 @@ static raft::Text noteOfShortCommands(const std::map<std::string, std::set<std::
 /// By index and term.
 using ExplainedEntries = std::map<std::pair<raft::Index, raft::Term>, raft::Text>;
 
-/// A configuration's cell has no room for its members.
+/// A configuration's cell has no room for its members. Other entries get an empty text.
 static void addConfigurations(const raft::Cluster& cluster, ExplainedEntries& explained) {
     for (const raft::Host& host : cluster.hosts()) {
         const raft::Log& log = host.server.state().persistent.log;
         for (raft::Index index = log.lastIndex(); log.has(index); --index) {
             const raft::Configuration* members = log.at(index).configuration();
+            explained.try_emplace({index, log.termAt(index)});
             if (!members)
                 continue;
             const scene::EntryFact fact = scene::entryFact(cluster, index, log.at(index), {});
@@ -233,15 +234,14 @@ static void addConfigurations(const raft::Cluster& cluster, ExplainedEntries& ex
     }
 }
 
-/// Empty if an index has different configurations, since its number would not say which is meant.
+/// Leaves out an index that has different entries, since its number would not say which is meant.
 static raft::Text noteOfConfigurations(const ExplainedEntries& explained) {
-    const auto shareIndex = [](const auto& a, const auto& b) { return a.first.first == b.first.first; };
     raft::Text note;
-    if (explained.size() > kMostExplained || std::ranges::adjacent_find(explained, shareIndex) != explained.end())
-        return note;
-    for (const auto& [place, text] : explained)
-        raft::addSentences(note, text);
-    return note;
+    for (const auto& [place, text] : explained) {
+        if (std::next(explained.lower_bound({place.first, 0})) == explained.lower_bound({place.first + 1, 0}))
+            raft::addSentences(note, text);
+    }
+    return note.next.size() < kMostExplained ? note : raft::Text();
 }
 
 /// The captions of panels that stand side by side begin below the lowest of their pictures.

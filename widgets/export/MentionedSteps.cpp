@@ -99,8 +99,10 @@ private:
     [[nodiscard]] bool isLeaderThatCrashesFirst(const raft::StoryStep& step) const {
         if (use_ != StepsFor::figure || &step != story_.data() || step.kind != Kind::leader)
             return false;
-        const auto first = std::ranges::find_if(
-            story_, [this](const raft::StoryStep& each) { return listingOf(each, branch_, steps_).isProposed; });
+        const auto first = std::find_if(std::next(story_.begin()), story_.end(), [this](const raft::StoryStep& each) {
+            const ExportedStep& listed = listingOf(each, branch_, steps_);
+            return source_.tickAt(listed.moment).value_or(listed.isProposed);
+        });
         return first != story_.end() &&
                (first->text.source == raft::story::kCrashes || first->text.source == raft::story::kSeveralCrash) &&
                std::ranges::count(first->servers, step.servers.front()) > 0;

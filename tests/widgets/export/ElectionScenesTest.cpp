@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/widgets/export/ActedScenes.h"
 
-// An election in which somebody has had a hand is told from its beginning to its end.
+// An election, and what the new leader does about the logs, are told from their beginning to their end.
 
 namespace raftarium {
 
@@ -97,6 +97,72 @@ TEST_F(ElectionScenes, AWordInOneStepDoesNotChangeLaterPictures) {
     };
     EXPECT_TRUE(showsVote("Its vote is gone."));
     EXPECT_FALSE(showsVote("it is committed"));
+}
+
+TEST_F(ElectionScenes, AnExportGoesOnToNoElectionAfterTheLastActionsCommit) {
+    settings_.endsOnOutcome = true;
+    act(R"({"event": 56, "time": 437696, "do": "cut", "from": 3, "to": 1},
+           {"event": 57, "time": 437696, "do": "cut", "from": 3, "to": 2},
+           {"event": 58, "time": 437696, "do": "submit", "server": "leader", "command": "set a 1"},
+           {"event": 73, "time": 482526, "do": "cut", "from": 3, "to": 4},
+           {"event": 74, "time": 482526, "do": "submit", "server": "leader", "command": "set b 2"},
+           {"event": 82, "time": 512356, "do": "heal", "from": 1, "to": 3})",
+        93, 5);
+    EXPECT_FALSE(has(texts(), "term 2")) << raft::listOf(texts(), "\n");
+    EXPECT_EQ(source_->title(), "No commit without a majority");
+}
+
+TEST_F(ElectionScenes, ANewLeadersSearchCountsAndShowsItsRefusals) {
+    act(R"({"event": 25, "time": 383841, "do": "stop", "server": 1},
+           {"event": 32, "time": 443565, "do": "submit", "server": "leader", "command": "set a 1"},
+           {"event": 49, "time": 590029, "do": "submit", "server": "leader", "command": "set b 2"},
+           {"event": 65, "time": 734491, "do": "stop", "server": 3},
+           {"event": 69, "time": 784595, "do": "restart", "server": 1})",
+        96, 3);
+    EXPECT_EQ(source_->title(), "A new leader repairs a follower's log");
+    EXPECT_TRUE(has(texts(), "After two refusals, it tries from index 1 instead of 3."));
+    const auto isRefused = [](const raft::Cluster& then) {
+        return std::ranges::any_of(then.inFlight(),
+                                   [](const raft::InFlight& each) { return each.message->isDenial(); });
+    };
+    EXPECT_TRUE(textsWhile(isRefused).contains("The log of S1 does not match, so S2 tries an earlier index."));
+}
+
+TEST_F(ElectionScenes, AnEntryThatTheNewLeaderReplacesIsSaidToConflict) {
+    act(R"({"event": 22, "time": 350668, "do": "partition", "groups": [[3]]},
+           {"event": 23, "time": 350668, "do": "submit", "server": "leader", "command": "set k old"},
+           {"event": 34, "time": 447028, "do": "stop", "server": 3},
+           {"event": 50, "time": 683076, "do": "healAll"},
+           {"event": 51, "time": 683076, "do": "restart", "server": 3},
+           {"event": 84, "time": 1000943, "do": "submit", "server": "leader", "command": "set k new"})",
+        111, 3);
+    EXPECT_TRUE(has(texts(), "The leader's log conflicts with k=old, so S3 takes k=new instead. k=old is lost"));
+}
+
+TEST_F(ElectionScenes, ACommandThatWasRefusedIsSentAgainBeforeItsCommit) {
+    act(R"({"event": 26, "time": 277731, "do": "setOptions", "leadershipTransfer": true},
+           {"event": 27, "time": 277731, "do": "transfer", "to": 5},
+           {"event": 28, "time": 279099, "do": "submit", "server": "leader", "command": "set lock alice"},
+           {"event": 76, "time": 462917, "do": "submit", "server": "leader", "command": "set lock alice"},
+           {"event": 115, "time": 609684, "do": "partition", "groups": [[4, 5]]},
+           {"event": 177, "time": 875006, "do": "submit", "server": "leader", "command": "get lock"})",
+        187, 5);
+    EXPECT_TRUE(has(textsOfGif(), "A client sends lock=alice to S5. lock=alice is committed."))
+        << raft::listOf(textsOfGif(), "\n");
+}
+
+TEST_F(ElectionScenes, AChangeThatTheNewLeaderUndoesHasNoNoteAboutItsIndex) {
+    settings_.hasLegend = true;
+    act(R"({"event": 53, "time": 409113, "do": "submit", "server": "leader", "command": "set cfg v1"},
+           {"event": 78, "time": 488289, "do": "partition", "groups": [[3, 4]]},
+           {"event": 84, "time": 517097, "do": "setOptions", "jointConsensus": true},
+           {"event": 85, "time": 517097, "do": "changeConfiguration", "voters": [2, 3, 4, 5], "learners": [], "method": "joint"},
+           {"event": 122, "time": 669511, "do": "submit", "server": "leader", "command": "set cfg v2"},
+           {"event": 156, "time": 763651, "do": "healAll"})",
+        185, 5);
+    EXPECT_EQ(source_->title(), "A change of members can be undone until it is committed");
+    EXPECT_FALSE(has(wordsOfFigure(), "Entry 2:"));
+    EXPECT_TRUE(has(texts(), "A client sends cfg=v2 to S5"));
 }
 
 } // namespace raftarium

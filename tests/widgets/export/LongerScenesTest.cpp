@@ -44,6 +44,17 @@ protected:
             senders.insert(each.message.message->from);
         return senders;
     }
+    /// The upright boxes that are drawn for a thing.
+    static int pauseBarsOn(const scene::Sheet& sheet, const scene::Id& id) {
+        int bars = 0;
+        for (const scene::Layer& layer : sheet.parts.front().picture.layers) {
+            for (const scene::Primitive& each : layer.primitives) {
+                const auto* box = std::get_if<scene::Box>(&each.shape);
+                bars += box && each.id == id && box->rect.height > 3 * box->rect.width ? 1 : 0;
+            }
+        }
+        return bars;
+    }
     /// All that is written in a sheet.
     static Texts wordsOn(const scene::Sheet& sheet) {
         Texts written;
@@ -95,11 +106,14 @@ TEST_F(LongerScenes, MessagesForAPausedServerAreSaidToWait) {
     std::size_t waiting = 0;
     for (std::size_t frame = 0; frame < video.frames.size(); frame += 6) {
         const scene::StageFacts facts = factsOf(video, frame);
-        if (std::ranges::none_of(facts.messages, [](const scene::MessageFact& each) { return each.queued > 0; }))
+        const auto queued =
+            std::ranges::find_if(facts.messages, [](const scene::MessageFact& each) { return each.queued > 0; });
+        if (queued == facts.messages.end())
             continue;
         ++waiting;
-        EXPECT_TRUE(
-            has(wordsOn(source_->frame(video, frame, source_->look({960, 540}, {scene::Part::stage}))), "waits"))
+        EXPECT_EQ(pauseBarsOn(source_->frame(video, frame, source_->look({960, 540}, {scene::Part::stage})),
+                              scene::messageId(queued->id)),
+                  2)
             << frame;
     }
     EXPECT_GT(waiting, 0U);
@@ -373,16 +387,6 @@ TEST_F(LongerScenes, AShutdownAfterAHandoverIsNowhereACrash) {
     EXPECT_EQ(source_->title(), "A leader hands over before it is shut down");
     EXPECT_FALSE(has(texts(), "crash"));
     EXPECT_FALSE(has(texts(), "sent before it stopped")) << "the catch-up names that entry";
-}
-
-TEST_F(LongerScenes, SeveralMessagesForAPausedServerShareOneLabel) {
-    actShutdownBesidePause();
-    const scene::VideoScript video = gif();
-    std::set<std::ptrdiff_t> labels;
-    for (std::size_t frame = 0; frame < video.frames.size(); frame += 12)
-        labels.insert(std::ranges::count(
-            wordsOn(source_->frame(video, frame, source_->look({960, 540}, {scene::Part::stage}))), "waits"));
-    EXPECT_EQ(labels, (std::set<std::ptrdiff_t>{0, 1}));
 }
 
 TEST_F(LongerScenes, AWriteThatALostDiskTakesAlongIsNamed) {

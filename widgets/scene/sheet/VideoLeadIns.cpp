@@ -82,6 +82,10 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         isOutcome || firstMarked(timeline.history(), *first, last + 1, raft::mark::kDeleted)
             ? words.say({QT_TRANSLATE_NOOP("text", "%2 sends its entries to %1."), text.arguments})
             : "";
+    // A step that speaks of refusals has to show them.
+    if (const raft::Event end = cursor.event(timeline.branch(), last);
+        end.reason(raft::Reason::nextSteppedBack) || end.reason(raft::Reason::nextSkippedBack))
+        return texts.push_back({*first + 1, words.say(text)});
     texts.push_back({.events = *first + 1, .text = words.say(text), .isAside = true, .brief = brief});
     // That text must not stand over a log that grows.
     if (match)

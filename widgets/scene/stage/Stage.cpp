@@ -382,11 +382,13 @@ private:
             if (travels && !layout_.rows &&
                 (drawn.fact->isLost || frame_.cluster.network().isCut(drawn.fact->from, drawn.fact->to)))
                 drawCross(sketch, placeOfLoss(*drawn.fact, facts_, layout_));
+            // A word would lie on the lines of other messages.
+            if (constexpr double kSignInMessage = 0.24; isVideo && drawn.fact->queued > 0)
+                drawPauseSign(sketch, pose.center + Point{0.4, 0.4} * layout_.sizes.glyph,
+                              kSignInMessage * layout_.sizes.glyph);
             if (drawn.count > 1)
-                drawBeside(sketch, drawn, "×" + std::to_string(drawn.count));
+                drawCount(sketch, drawn);
         }
-        if (isVideo)
-            drawWaiting(sketch);
         for (const DrawnMessage& drawn : drawn_) {
             const Id id = messageId(drawn.fact->id);
             sketch.show(id);
@@ -399,51 +401,20 @@ private:
         return std::move(sketch).layer(LayerKind::messages, false);
     }
 
-    [[nodiscard]] Font fontBesideMessages() const {
-        return {std::max(layout_.sizes.texts.least, layout_.sizes.glyph * 0.42), Weight::bold};
-    }
-
-    [[nodiscard]] bool coversNoServer(const Rect& place) const {
-        return layout_.area.grown(6).contains(place) &&
-               std::none_of(layout_.seats.begin(), layout_.seats.end(), [&](const Seat& seat) {
-                   return distance(place.nearest(seat.center), seat.center) < layout_.edgeOf(seat);
-               });
-    }
-
-    /// Writes "waits" once for each paused server, beside one of its messages and clear of the others that wait.
-    void drawWaiting(Sketch& sketch) const {
-        //: Beside a message for a server that is paused
-        const std::string text = canvas_.words.say(QT_TRANSLATE_NOOP("text", "waits"));
-        const Font font = fontBesideMessages();
-        const Size size{sketch.measure().width(text, font), font.size};
-        raft::ServerSet labelled;
-        for (const DrawnMessage& drawn : drawn_) {
-            for (const Point side : {Point{1, 0}, Point{-1, 0}, Point{0, 1}, Point{0, -1}}) {
-                const Point center = drawn.pose.center + Point{side.x * (drawn.reach + size.width / 2 + 2),
-                                                               side.y * (drawn.reach + size.height / 2 + 2)};
-                const Rect place = around(center, size.width, size.height);
-                const auto isCovered = [&place](const DrawnMessage& each) {
-                    return each.fact->queued > 0 &&
-                           distance(place.nearest(each.pose.center), each.pose.center) < each.reach;
-                };
-                if (drawn.fact->queued == 0 || drawn.count > 1 || labelled.contains(drawn.fact->to) ||
-                    !coversNoServer(place) || std::any_of(drawn_.begin(), drawn_.end(), isCovered))
-                    continue;
-                labelled.insert(drawn.fact->to);
-                sketch.show(messageId(drawn.fact->id));
-                sketch.centeredText(center, text, font, canvas_.theme.ink);
-            }
-        }
-    }
-
-    /// Writes at a corner of a message where it covers no server.
-    void drawBeside(Sketch& sketch, const DrawnMessage& drawn, const std::string& text) const {
-        const Font font = fontBesideMessages();
+    /// Writes "×6" at a corner of a message where it covers no server.
+    void drawCount(Sketch& sketch, const DrawnMessage& drawn) const {
+        const Font font{std::max(layout_.sizes.texts.least, layout_.sizes.glyph * 0.42), Weight::bold};
+        const std::string text = "×" + std::to_string(drawn.count);
         const Size size{sketch.measure().width(text, font), font.size};
         for (const Point corner : {Point{1, -1}, Point{-1, -1}, Point{1, 1}, Point{-1, 1}}) {
             const Point center = drawn.pose.center + Point{corner.x * (layout_.sizes.glyph * 0.5 + size.width / 2 + 1),
                                                            corner.y * layout_.sizes.glyph * 0.3};
-            if (coversNoServer(around(center, size.width, size.height)))
+            const Rect place = around(center, size.width, size.height);
+            const bool isFree = layout_.area.grown(6).contains(place) &&
+                                std::none_of(layout_.seats.begin(), layout_.seats.end(), [&](const Seat& seat) {
+                                    return distance(place.nearest(seat.center), seat.center) < layout_.edgeOf(seat);
+                                });
+            if (isFree)
                 return sketch.centeredText(center, text, font, canvas_.theme.ink);
         }
     }
