@@ -31933,5 +31933,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The leader&apos;s log conflicts with %3, so %1 takes %2 instead.</source>
         <translation>Das Log des Leaders steht im Konflikt mit %3, also übernimmt %1 stattdessen %2.</translation>
     </message>
+    <message>
+        <source>%1 have reached term %2 by now, while %3 still leads term %4.</source>
+        <translation>%1 sind inzwischen in Term %2, während %3 noch Term %4 führt.</translation>
+    </message>
 </context>
 </TS>

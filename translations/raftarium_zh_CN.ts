@@ -31901,5 +31901,9 @@ Click to go to the event that wrote it.</source>
         <source>The leader&apos;s log conflicts with %3, so %1 takes %2 instead.</source>
         <translation>领导者的日志与 %3 冲突，所以 %1 改用 %2。</translation>
     </message>
+    <message>
+        <source>%1 have reached term %2 by now, while %3 still leads term %4.</source>
+        <translation>%1 此时都已到任期 %2，而 %3 仍在领导任期 %4。</translation>
+    </message>
 </context>
 </TS>

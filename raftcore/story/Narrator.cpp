@@ -199,8 +199,16 @@ static Text termAtHealingText(const Cluster& cluster) {
     }
     if (ahead == leader)
         return {};
-    return {QT_TRANSLATE_NOOP("text", "%1 has reached term %2 by now, while %3 still leads term %4."),
-            {cluster.nameOf(ahead), number(termOf(ahead)), cluster.nameOf(leader), number(termOf(leader))}};
+    // Any of them can be the one that deposes the leader.
+    ServerSet furthest;
+    for (const ServerId id : reachOf(cluster, leader, MessageKind::appendEntries)) {
+        if (cluster.findHost(id) && termOf(id) == termOf(ahead))
+            furthest.insert(id);
+    }
+    return counted(
+        furthest.size(), QT_TRANSLATE_NOOP("text", "%1 has reached term %2 by now, while %3 still leads term %4."),
+        QT_TRANSLATE_NOOP("text", "%1 have reached term %2 by now, while %3 still leads term %4."),
+        {serverNames(furthest, cluster), number(termOf(ahead)), cluster.nameOf(leader), number(termOf(leader))});
 }
 
 /// A follower that no longer hears its leader, but can still get a majority's votes, is why an election follows.

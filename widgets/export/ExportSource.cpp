@@ -388,24 +388,28 @@ scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usu
     look.options.places = places_;
     look.options.layout = layout_;
     look.options.rowOrder = rowOrder_;
-    look.options.showKeys = isAboutReads();
+    look.options.showKeys = isAboutValues();
     look.options.isOfStory = settings_.endsOnOutcome && tellsOwnStory();
     // The story hardly speaks of applying, so that mark would mostly go unexplained.
     look.options.showsApplied = !settings_.endsOnOutcome || !tellsOwnStory() || settings_.parts;
     return look;
 }
 
-/// Whether the story tells of a read. Its answer is understood only beside the value that each server has.
-bool ExportSource::isAboutReads() const {
+/// Whether the story tells of a read or a compare-and-set. Their results are understood only beside the value that each
+/// server has.
+bool ExportSource::isAboutValues() const {
     const auto isRead = [this](const raft::PlacedAction& each) {
-        return each.event >= from_ && each.event < to_ && each.action.is<raft::action::Read>();
+        const auto* submit = each.action.as<raft::action::Submit>();
+        return each.event >= from_ && each.event < to_ &&
+               (each.action.is<raft::action::Read>() ||
+                (submit && submit->command.kind == raft::CommandKind::compareAndSet));
     };
     return tellsOwnStory() && std::ranges::any_of(timeline_.history(branch_).actions(), isRead);
 }
 
 scene::SlideSurvey ExportSource::survey() const {
     scene::SlideSurvey survey(timeline_, pictureMeasure(), pictureWords());
-    if (isAboutReads())
+    if (isAboutValues())
         survey.showValues();
     return survey;
 }

@@ -135,7 +135,7 @@ private:
     void goOnToOutcome();
     /// False if only an author's captions are shown.
     [[nodiscard]] bool tellsOwnStory() const { return mixesStory() || ownCaptions_.empty(); }
-    [[nodiscard]] bool isAboutReads() const;
+    [[nodiscard]] bool isAboutValues() const;
     /// Whether a log of the exported span is too long for the ring, while rows have room for it.
     [[nodiscard]] bool suitsRows() const;
     raft::Expected<raft::EventIndex> find(const char* option, const std::optional<ExportPlace>& place,

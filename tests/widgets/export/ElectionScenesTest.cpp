@@ -165,4 +165,25 @@ TEST_F(ElectionScenes, AChangeThatTheNewLeaderUndoesHasNoNoteAboutItsIndex) {
     EXPECT_TRUE(has(texts(), "A client sends cfg=v2 to S5"));
 }
 
+TEST_F(ElectionScenes, AHealingNamesAllServersThatAreInTheHighestTerm) {
+    act(R"({"event": 36, "time": 332572, "do": "submit", "server": "leader", "command": "set a 1"},
+           {"event": 94, "time": 567909, "do": "partition", "groups": [[3]]},
+           {"event": 146, "time": 879442, "do": "stop", "server": 1},
+           {"event": 147, "time": 879442, "do": "healAll"},
+           {"event": 172, "time": 1081021, "do": "submit", "server": "leader", "command": "set b 2"})",
+        226, 5);
+    EXPECT_TRUE(has(texts(), "S2, S4 and S5 have reached term 2 by now")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ElectionScenes, ALockThatOutlivesItsLeaderIsShownAtEachServer) {
+    act(R"({"event": 64, "time": 490187, "do": "submit", "server": "leader", "command": "set lock free"},
+           {"event": 94, "time": 568065, "do": "submit", "server": "leader", "command": "cas lock free Ana"},
+           {"event": 122, "time": 647743, "do": "stop", "server": 3},
+           {"event": 164, "time": 1005824, "do": "submit", "server": "leader", "command": "cas lock free Bob"},
+           {"event": 192, "time": 1098690, "do": "submit", "server": "leader", "command": "cas lock Ana free"},
+           {"event": 214, "time": 1181931, "do": "submit", "server": "leader", "command": "cas lock free Bob"})",
+        245, 5);
+    EXPECT_TRUE(has(wordsOfFigure(), "lock=Ana"));
+}
+
 } // namespace raftarium
