@@ -42,7 +42,10 @@ struct ExportedStep {
     bool isStanding = false;
     /// Whether the text of the next picture begins with it, unless the author says otherwise.
     bool isNamed = false;
+    /// If `text` begins with actions that have no picture: the words without them. A caption replaces only these.
+    std::string textAfterActions{};
 
+    [[nodiscard]] const std::string& editableText() const { return textAfterActions.empty() ? text : textAfterActions; }
     [[nodiscard]] bool isShown() const { return tick.value_or(isProposed); }
     [[nodiscard]] bool isOnlyNamed() const { return isNamed && !isProposed && !tick; }
 };

@@ -153,11 +153,20 @@ private:
         missing_ = std::move(later);
     }
 
-    void beginWith(const Missing& named, const raft::StoryStep& step) {
+    void beginWith(Missing named, const raft::StoryStep& step) {
+        for (const raft::StoryStep* each : named)
+            listing(*each).isNamed = true;
+        std::string whole = textAfter(named, step);
+        std::erase_if(named, [this](const auto* each) { return each->isAction() && !listing(*each).isCaption; });
+        listing(step).textAfterActions = textAfter(named, step);
+        listing(step).text = std::move(whole);
+    }
+
+    /// The text of a step, with words for these steps before it.
+    std::string textAfter(const Missing& named, const raft::StoryStep& step) {
         std::string said;
         raft::Text text;
         for (const raft::StoryStep* each : named) {
-            listing(*each).isNamed = true;
             if (listing(*each).isCaption)
                 said = raft::sideBySide(raft::sideBySide(said, pictureWords().say(std::exchange(text, {}))),
                                         listing(*each).text);
@@ -165,12 +174,16 @@ private:
                      mention != raft::firstSentenceOf(step.text))
                 raft::addSentences(text, text.empty() ? mention : raft::afterOtherSentences(mention));
         }
-        if (listing(step).isCaption) {
-            listing(step).text = raft::sideBySide(pictureWords().say(text), listing(step).text);
-            return;
-        }
+        if (listing(step).isCaption)
+            return raft::sideBySide(pictureWords().say(text), listing(step).text);
         raft::addSentences(text, raft::afterOtherSentences(raft::briefTextOf(step)));
-        listing(step).text = raft::sideBySide(said, wordsOf(text, step, source_.timeline().history(branch_)));
+        return raft::sideBySide(said, wordsOf(text, step, source_.timeline().history(branch_)));
+    }
+
+    [[nodiscard]] bool followsUnnamedLeader(const raft::StoryStep& step, const Missing& named) const {
+        return std::ranges::any_of(missing_, [&](const raft::StoryStep* each) {
+            return each->kind == Kind::leader && each->event < step.event && std::ranges::count(named, each) == 0;
+        });
     }
 
     /// A video has time for a few words at each step's own moment.
@@ -179,8 +192,10 @@ private:
             ExportedStep& listed = listing(*each);
             // A slide explains the entries of a change, but a video has no time for that.
             const raft::Text fewest = each->kind == Kind::configuration ? raft::shortestTextOf(*each) : raft::Text();
-            listed.text = shortestWordsOf(fewest.empty() ? raft::mentionOf(*each, next, false) : fewest, *each, story_,
-                                          source_.timeline().history(branch_));
+            // A commit names its leader if the election has no words.
+            const bool namesLeader = each->kind == Kind::committed && followsUnnamedLeader(*each, named);
+            listed.text = shortestWordsOf(fewest.empty() ? raft::mentionOf(*each, next, namesLeader) : fewest, *each,
+                                          story_, source_.timeline().history(branch_));
             listed.parts = {.rank = 1,
                             .isRoutine = true,
                             .shortest = raft::leavesNoTrace(*each) ? "" : listed.text,

@@ -20,6 +20,17 @@ protected:
         chooseFromStage(scene::serverId(first), {qPrintable(QString("Stop S%1").arg(first))});
         session().seek(session().events() + 150);
     }
+    /// More actions than a figure has panels.
+    void actLongScene() {
+        actScene();
+        for (raft::ServerId server = 1; server <= 5; ++server) {
+            for (const char* verb : {"Stop S%1", "Restart S%1"}) {
+                if (server != cluster().leader() && cluster().findHost(server)->stopped == (*verb == 'R'))
+                    chooseFromStage(scene::serverId(server), {qPrintable(QString(verb).arg(server))});
+                session().seek(session().events() + 20);
+            }
+        }
+    }
     void openSteps(ExportPurpose purpose) {
         dialog_ = openDialog("a.html");
         choosePurpose(*dialog_, purpose);
@@ -142,15 +153,36 @@ TEST_F(EditingSteps, AFirstCaptionAddsToTheProposedSteps) {
     EXPECT_EQ(ticked(), QStringList("Look") + proposed);
 }
 
+TEST_F(EditingSteps, TheEditorLeavesOutTheActionsThatStayBeforeItsWords) {
+    actLongScene();
+    openSteps(ExportPurpose::paper);
+    const auto followsNamedRestart = [this](int row) {
+        const QListWidgetItem& before = *list_->item(row - 1);
+        return list_->item(row)->checkState() == Qt::Checked && before.checkState() == Qt::PartiallyChecked &&
+               before.text().contains("restart");
+    };
+    int row = 1;
+    while (row < list_->count() && !followsNamedRestart(row))
+        ++row;
+    ASSERT_LT(row, list_->count());
+    const QString proposed = list_->item(row)->text();
+    list_->scrollToItem(list_->item(row));
+    select(row);
+    QTest::keyClick(list_, Qt::Key_Return);
+    auto* editor = list_->findChildren<QPlainTextEdit*>().constLast();
+    const QString offered = editor->toPlainText();
+    QTest::keyClick(editor, Qt::Key_Return);
+    waitForPreview();
+    EXPECT_EQ(list_->item(row)->text(), proposed) << "nothing was typed";
+
+    reword(row, "Mine.");
+    const QString staying = list_->item(row)->text().section('.', 0, 0);
+    EXPECT_TRUE(list_->item(row)->text().endsWith(". Mine.")) << list_->item(row)->text().toStdString();
+    EXPECT_FALSE(offered.isEmpty() || offered.contains(staying)) << offered.toStdString();
+}
+
 TEST_F(EditingSteps, AStepThatIsOnlyNamedHasHalfATickAndCanBeDropped) {
-    actScene();
-    for (raft::ServerId server = 1; server <= 5; ++server) {
-        for (const char* verb : {"Stop S%1", "Restart S%1"}) {
-            if (server != cluster().leader() && cluster().findHost(server)->stopped == (*verb == 'R'))
-                chooseFromStage(scene::serverId(server), {qPrintable(QString(verb).arg(server))});
-            session().seek(session().events() + 20);
-        }
-    }
+    actLongScene();
     openSteps(ExportPurpose::paper);
     int row = 0;
     while (row < list_->count() && list_->item(row)->checkState() != Qt::PartiallyChecked)

@@ -12,6 +12,9 @@ namespace raftarium {
 
 namespace {
 
+/// The words that the editor opens with.
+constexpr int kEditableTextRole = Qt::UserRole;
+
 bool isEnterKey(const QKeyEvent& event) { return event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter; }
 
 Qt::CheckState checkStateOf(const ExportedStep& step) {
@@ -41,8 +44,15 @@ public:
         auto* text = static_cast<QPlainTextEdit*>(editor);
         if (text->document()->isModified())
             return;
-        text->setPlainText(index.data().toString());
+        text->setPlainText(index.data(kEditableTextRole).toString());
         text->selectAll();
+    }
+    void setModelData(QWidget* editor, QAbstractItemModel* model, const QModelIndex& index) const override {
+        const QString text = static_cast<QPlainTextEdit*>(editor)->toPlainText();
+        if (text.simplified() == index.data(kEditableTextRole).toString().simplified())
+            return;
+        model->setData(index, text, kEditableTextRole);
+        model->setData(index, text);
     }
     void updateEditorGeometry(QWidget* editor, const QStyleOptionViewItem& option,
                               const QModelIndex& /*index*/) const override {
@@ -88,6 +98,7 @@ void ExportStepList::showSteps(ExportedSteps steps) {
         line->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsUserCheckable | Qt::ItemIsEditable |
                        (step.isNamed && !step.isProposed ? Qt::ItemIsUserTristate : Qt::NoItemFlags));
         line->setText(QString::fromStdString(step.text));
+        line->setData(kEditableTextRole, QString::fromStdString(step.editableText()));
         line->setCheckState(checkStateOf(step));
         line->setForeground(palette().brush(step.isShown() ? QPalette::Text : QPalette::PlaceholderText));
         if (step.moment == before)

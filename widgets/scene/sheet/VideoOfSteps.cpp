@@ -201,6 +201,8 @@ private:
             if (!each.brief.empty() && step.has(Cut::aside) && !beats_.empty()) {
                 const bool goesOn = beats_.back().text.main == each.brief;
                 beats_.push_back({each.events, {each.brief}, ends_.at(each.events), goesOn});
+                if (!goesOn && !step.isReworded)
+                    step.text.before = raft::sideBySide(step.text.before, each.brief);
             } else if (each.isAside && step.has(Cut::aside) && !beats_.empty()) {
                 beats_.back().until = std::min(beats_.back().until, each.events - 1);
             } else if (step.isReworded && each.text != step.parts.sending && each.text != step.parts.stepDown) {
