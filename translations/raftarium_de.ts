@@ -31514,10 +31514,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hat noch %2, das dem Leader fehlt.</translation>
     </message>
     <message>
-        <source>%1 has not taken over within %2 ms.</source>
-        <translation>%1 hat nicht innerhalb von %2 ms übernommen.</translation>
-    </message>
-    <message>
         <source>The network changes, and now cuts off %1.</source>
         <translation>Das Netz ändert sich und trennt jetzt %1 ab.</translation>
     </message>
@@ -31663,10 +31659,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 weiß nicht, dass er entfernt wurde, und bittet um Stimmen.</translation>
     </message>
     <message>
-        <source>After more failed elections, %1 wins term %2.</source>
-        <translation>Nach weiteren gescheiterten Wahlen gewinnt %1 Term %2.</translation>
-    </message>
-    <message>
         <source>a forced timeout</source>
         <translation>ein erzwungener Timeout</translation>
     </message>
@@ -31698,10 +31690,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Changing the members under faults: %1</source>
         <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
         <translation>Mitglieder ändern bei Störungen: %1</translation>
-    </message>
-    <message>
-        <source>%2 sends its entries to %1.</source>
-        <translation>%2 sendet seine Einträge an %1.</translation>
     </message>
     <message>
         <source>%1 uses the new voters %2 at once, so a majority is now %3 of %4.</source>
@@ -31936,6 +31924,46 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 have reached term %2 by now, while %3 still leads term %4.</source>
         <translation>%1 sind inzwischen in Term %2, während %3 noch Term %4 führt.</translation>
+    </message>
+    <message>
+        <source>%1 still believes that it leads term %2.</source>
+        <translation>%1 glaubt noch, Leader von Term %2 zu sein.</translation>
+    </message>
+    <message>
+        <source>%1 can never commit that: %2 refuse entries from its old term %3.</source>
+        <translation>%1 kann das nie committen: %2 lehnen Einträge aus seinem alten Term %3 ab.</translation>
+    </message>
+    <message>
+        <source>%2 has not taken over within %3 ms, so %1 gives up the transfer, and goes on leading.</source>
+        <translation>%2 hat nicht innerhalb von %3 ms übernommen, also gibt %1 die Übergabe auf und bleibt Leader.</translation>
+    </message>
+    <message>
+        <source>%1 is refused by %3 because term %2 has begun, and steps down.</source>
+        <translation>%1 wird von %3 abgewiesen, weil Term %2 begonnen hat, und tritt zurück.</translation>
+    </message>
+    <message>
+        <source>Only now does %1 get the request to take over, and so it asks for votes in term %2.</source>
+        <translation>Erst jetzt erhält %1 die Aufforderung zu übernehmen und bittet deshalb in Term %2 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>After more terms without a winner, %1 wins term %2.</source>
+        <translation>Nach weiteren Terms ohne Gewinner gewinnt %1 Term %2.</translation>
+    </message>
+    <message>
+        <source>Failed elections have raised the term of %2 to %1.</source>
+        <translation>Gescheiterte Wahlen haben den Term von %2 auf %1 erhöht.</translation>
+    </message>
+    <message>
+        <source>%1 does not lead, and refuses %2.</source>
+        <translation>%1 ist nicht Leader und lehnt %2 ab.</translation>
+    </message>
+    <message>
+        <source>%2 repairs the log of %1.</source>
+        <translation>%2 repariert das Log von %1.</translation>
+    </message>
+    <message>
+        <source>%2 repairs the logs of %1.</source>
+        <translation>%2 repariert die Logs von %1.</translation>
     </message>
 </context>
 </TS>

@@ -31482,10 +31482,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 仍持有 %2，而领导者没有。</translation>
     </message>
     <message>
-        <source>%1 has not taken over within %2 ms.</source>
-        <translation>%1 没有在 %2 ms 内接任。</translation>
-    </message>
-    <message>
         <source>The network changes, and now cuts off %1.</source>
         <translation>网络发生变化，现在隔开了 %1。</translation>
     </message>
@@ -31631,10 +31627,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 不知道自己已被移除，仍在请求投票。</translation>
     </message>
     <message>
-        <source>After more failed elections, %1 wins term %2.</source>
-        <translation>又有几次选举失败后，%1 赢得任期 %2。</translation>
-    </message>
-    <message>
         <source>a forced timeout</source>
         <translation>一次强制超时</translation>
     </message>
@@ -31666,10 +31658,6 @@ Click to go to the event that wrote it.</source>
         <source>Changing the members under faults: %1</source>
         <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
         <translation>故障下的成员变更：%1</translation>
-    </message>
-    <message>
-        <source>%2 sends its entries to %1.</source>
-        <translation>%2 把自己的条目发给 %1。</translation>
     </message>
     <message>
         <source>%1 uses the new voters %2 at once, so a majority is now %3 of %4.</source>
@@ -31904,6 +31892,46 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 have reached term %2 by now, while %3 still leads term %4.</source>
         <translation>%1 此时都已到任期 %2，而 %3 仍在领导任期 %4。</translation>
+    </message>
+    <message>
+        <source>%1 still believes that it leads term %2.</source>
+        <translation>%1 仍以为自己是任期 %2 的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 can never commit that: %2 refuse entries from its old term %3.</source>
+        <translation>%1 永远无法提交它：%2 拒绝来自其旧任期 %3 的条目。</translation>
+    </message>
+    <message>
+        <source>%2 has not taken over within %3 ms, so %1 gives up the transfer, and goes on leading.</source>
+        <translation>%2 没有在 %3 ms 内接任，所以 %1 放弃转移，继续担任领导者。</translation>
+    </message>
+    <message>
+        <source>%1 is refused by %3 because term %2 has begun, and steps down.</source>
+        <translation>%1 因任期 %2 已经开始而被 %3 拒绝，于是退位。</translation>
+    </message>
+    <message>
+        <source>Only now does %1 get the request to take over, and so it asks for votes in term %2.</source>
+        <translation>%1 直到现在才收到接任的要求，于是在任期 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>After more terms without a winner, %1 wins term %2.</source>
+        <translation>又有几个任期无人当选后，%1 赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>Failed elections have raised the term of %2 to %1.</source>
+        <translation>失败的选举已把 %2 的任期抬高到 %1。</translation>
+    </message>
+    <message>
+        <source>%1 does not lead, and refuses %2.</source>
+        <translation>%1 不是领导者，所以拒绝了 %2。</translation>
+    </message>
+    <message>
+        <source>%2 repairs the log of %1.</source>
+        <translation>%2 修复 %1 的日志。</translation>
+    </message>
+    <message>
+        <source>%2 repairs the logs of %1.</source>
+        <translation>%2 修复 %1 的日志。</translation>
     </message>
 </context>
 </TS>

@@ -139,8 +139,12 @@ private:
             return each.arrived && each.message->to == id && each.message->kind() != MessageKind::preVote &&
                    each.message->term > cluster_.server(id).persistent.currentTerm;
         };
-        if (std::any_of(cluster_.inFlight().begin(), cluster_.inFlight().end(), hasWaited))
-            addSentences(step.text, QT_TRANSLATE_NOOP("text", "Messages from a later term wait in its queue."));
+        if (std::none_of(cluster_.inFlight().begin(), cluster_.inFlight().end(), hasWaited))
+            return true;
+        addSentences(step.text, {leads(*cluster_.findHost(id))
+                                     ? QT_TRANSLATE_NOOP("text", "%1 still believes that it leads term %2.")
+                                     : QT_TRANSLATE_NOOP("text", "Messages from a later term wait in its queue."),
+                                 {nameOf(id), number(cluster_.server(id).persistent.currentTerm)}});
         return true;
     }
 

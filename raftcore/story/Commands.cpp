@@ -143,6 +143,22 @@ void Commands::tellCommittedDeleted(const Telling& telling, Index from, Index la
                      {telling.host->id()}, deleted);
 }
 
+/// Why a leader that has been replaced cannot commit the command that it has just got.
+static Text doomedText(const Telling& telling) {
+    const ServerState& leader = telling.state();
+    const ServerSet reached = reachOf(telling.cluster, leader.id, MessageKind::appendEntries);
+    ServerSet ahead;
+    for (const Host& host : telling.cluster.hosts()) {
+        if (reached.contains(host.id()) && host.server.state().persistent.currentTerm > leader.persistent.currentTerm)
+            ahead.insert(host.id());
+    }
+    if (ahead.size() < 2)
+        return {QT_TRANSLATE_NOOP("text", "%1 can never commit that: another entry is committed in its place."),
+                {telling.name()}};
+    return {QT_TRANSLATE_NOOP("text", "%1 can never commit that: %2 refuse entries from its old term %3."),
+            {telling.name(), serverNames(ahead, telling.cluster), number(leader.persistent.currentTerm)}};
+}
+
 /// A leader that lacks committed entries puts a new command in the place of one of them.
 void Commands::tellArrivalOverCommitted(const Telling& telling, Index kept) {
     const Log& log = telling.state().persistent.log;
@@ -158,11 +174,11 @@ void Commands::tellArrivalOverCommitted(const Telling& telling, Index kept) {
     telling.dropActionStep();
     Text text(kSent, {telling.name(), commandNames(command)});
     // In a sound run, this is a leader that has been replaced without knowing it.
-    addSentences(text,
-                 {telling.isSound
-                      ? QT_TRANSLATE_NOOP("text", "%1 can never commit that: another entry is committed in its place.")
-                      : QT_TRANSLATE_NOOP("text", "%1 stores it as entry %2, although another entry %2 is committed."),
-                  {telling.name(), number(last)}});
+    addSentences(
+        text, telling.isSound
+                  ? doomedText(telling)
+                  : Text(QT_TRANSLATE_NOOP("text", "%1 stores it as entry %2, although another entry %2 is committed."),
+                         {telling.name(), number(last)}));
     telling.tell(telling.isSound ? StoryKind::lost : StoryKind::command, std::move(text), {telling.host->id()},
                  command);
     if (doomed_.size() < kMostDoomed)

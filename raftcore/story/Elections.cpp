@@ -31,6 +31,7 @@ static void tellStepDown(const Telling& telling, Term led) {
     const Host* sender = telling.cluster.findHost(telling.sender());
     const bool isOldRequest =
         sender && telling.event.message->message->kind() == MessageKind::requestVote && leads(*sender);
+    const bool isRefused = sender && telling.event.message->message->kind() == MessageKind::appendEntriesReply;
     // The step is about the sender too if that is a candidate.
     ServerSet candidate;
     if (sender && sender->server.state().role == Role::candidate)
@@ -42,7 +43,9 @@ static void tellStepDown(const Telling& telling, Term led) {
     else if (term > led && telling.host->knows(part::kCurrentTerm) && isOldRequest)
         telling.tellOfHost(StoryKind::stepsDown, kHearsOfTermLate, {number(term)});
     else if (term > led && telling.host->knows(part::kCurrentTerm) && sender)
-        telling.tellOfHost(StoryKind::stepsDown, kHearsOfTermFrom, {number(term), telling.cluster.nameOf(sender->id())})
+        telling
+            .tellOfHost(StoryKind::stepsDown, isRefused ? kIsRefusedForTerm : kHearsOfTermFrom,
+                        {number(term), telling.cluster.nameOf(sender->id())})
             .servers = serversWith(telling.host->id(), candidate);
     else if (term > led && telling.host->knows(part::kCurrentTerm))
         telling.tellOfHost(StoryKind::stepsDown, kHearsOfTerm, {number(term)});
@@ -143,6 +146,13 @@ static void tellNoMajority(const Telling& telling, MessageKind request) {
     telling.tell(StoryKind::noMajority, std::move(text), serversWith(id, reachOf(telling.cluster, id, request)));
 }
 
+/// Whether the leader that has sent the event's message no longer waits for this server to take over.
+static bool hasGivenUpTransfer(const Telling& telling) {
+    const Host* sender = telling.cluster.findHost(telling.sender());
+    return sender && !sender->isGuest() && leads(*sender) &&
+           sender->server.state().transferTarget != telling.host->id();
+}
+
 static Text firstCandidateText(const Telling& telling, Role before) {
     const std::vector<std::string> arguments{telling.name(), number(telling.state().persistent.currentTerm)};
     if (!telling.host->knows(part::kCurrentTerm))
@@ -150,7 +160,10 @@ static Text firstCandidateText(const Telling& telling, Role before) {
     if (telling.state().role == Role::preCandidate)
         return {QT_TRANSLATE_NOOP("text", "%1 asks the others whether it could win an election."), arguments};
     if (telling.reason(Reason::electionTransferred))
-        return {QT_TRANSLATE_NOOP("text", "%1 is told to take over, and asks for votes in term %2."), arguments};
+        return {hasGivenUpTransfer(telling)
+                    ? kTakesOverLate
+                    : QT_TRANSLATE_NOOP("text", "%1 is told to take over, and asks for votes in term %2."),
+                arguments};
     if (telling.host->isGuest() || telling.event.action || before != Role::follower)
         return {kAsksForVotes, arguments};
     return {kHearsNoLeader, arguments};
@@ -212,7 +225,8 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
             tryAgain(telling);
         else if (isByHand || !ignored_.contains(id))
             telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id});
-        ++attempts_;
+        // A server that is behind can ask for a term that has had its winner.
+        attempts_ = term_ <= won_ ? 1 : attempts_ + 1;
         first_ = id;
         termBefore_ = std::exchange(term_, term);
         candidates_ = {};

@@ -255,7 +255,8 @@ void nameEarlyTimeouts(Steps& steps) {
     // Whether a leader steps down before the next one is elected.
     bool deposes = false;
     for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-        deposes = says(step->text, kHearsOfTermFrom) || (deposes && step->kind != Kind::leader);
+        deposes = says(step->text, kHearsOfTermFrom) || says(step->text, kIsRefusedForTerm) ||
+                  (deposes && step->kind != Kind::leader);
         if (step->text.source == kTimerRunsOut && deposes)
             step->text.source = kTimerRunsOutEarly;
     }

@@ -50,8 +50,8 @@ Steps withoutAttempts(const Steps& steps) {
     bool isWonLater = false;
     for (std::size_t i = steps.size(); i-- > 0;) {
         const StoryStep& step = steps[i];
-        const bool isAttempt =
-            step.kind == StoryKind::election || (step.kind == StoryKind::noWinner && !isRefusedForItsLog(step));
+        const bool isAttempt = (step.kind == StoryKind::election && step.text.source != kTakesOverLate) ||
+                               (step.kind == StoryKind::noWinner && !isRefusedForItsLog(step));
         const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == StoryKind::action;
         const bool failsByHand = step.kind == StoryKind::noWinner && hasTimeoutByHand(StepRun(steps).first(i));
         if (!isAttempt || !isWonLater || isByHand || failsByHand)
@@ -163,7 +163,7 @@ Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubje
         // Another server's term need not be the one that the picture of the refusal shows.
         if (givesWay && isRefusedForItsLog(step) &&
             (whole.text.source == kHearsOfTerm ||
-             (whole.text.source == kHearsOfTermFrom && whole.text.arguments.back() != step.text.arguments.front())))
+             (tellsWhoDeposes(whole.text) && whole.text.arguments.back() != step.text.arguments.front())))
             whole.text.source = kHearsOfHigherTerm;
         result.resize(first);
         result.push_back(std::move(whole));

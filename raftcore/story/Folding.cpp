@@ -195,8 +195,8 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     for (const StoryStep& step : parts)
         deposed.insert(step.servers.front());
     // The first may have heard of another term than the one in the picture.
-    if (deposed.size() > 1 && std::all_of(parts.begin(), parts.end(),
-                                          [](const StoryStep& each) { return each.text.source == kHearsOfTermFrom; }))
+    if (deposed.size() > 1 &&
+        std::all_of(parts.begin(), parts.end(), [](const StoryStep& each) { return tellsWhoDeposes(each.text); }))
         parts = {{.text = {kHearOfHigherTerm, {serverNames(deposed, names)}}}};
     for (StoryStep& step : parts) {
         // The picture shows the message that repairs the log, and not that request.
@@ -268,13 +268,13 @@ void tellWaitOnce(Steps& steps) {
     }
 }
 
-/// Whether the last of these steps only ends a repair that was told, after a command or a commit has come between.
-bool endsWithStraggler(StepRun steps) {
-    const auto before = std::find_if(std::next(steps.rbegin()), steps.rend(), [](const StoryStep& each) {
+/// Whether a step only ends a repair that is among those `told`, after a command or a commit has come between.
+bool isStraggler(const StoryStep& step, const Steps& told) {
+    const auto before = std::find_if(told.rbegin(), told.rend(), [](const StoryStep& each) {
         return !isArrival(each) && each.kind != Kind::committed;
     });
-    return steps.back().kind == Kind::caughtUp && steps.back().text.next.empty() && before != steps.rend() &&
-           before != std::next(steps.rbegin()) && before->kind == Kind::caughtUp;
+    return step.kind == Kind::caughtUp && step.text.next.empty() && before != told.rend() && before != told.rbegin() &&
+           before->kind == Kind::caughtUp;
 }
 
 /// Leaves out the parts of a repair that another step covers: a late message before the catch-up that names the same
@@ -286,7 +286,7 @@ Steps withoutRepeatedRepairs(const Steps& steps, const IsPinned& isPinned) {
         const StoryStep* next = i + 1 < steps.size() ? &steps[i + 1] : nullptr;
         const bool isCovered =
             next && step.text.source == kLastMessage && next->kind == Kind::caughtUp && next->servers == step.servers;
-        if ((!isCovered && !endsWithStraggler(StepRun(steps).first(i + 1))) || isPinned(step.event))
+        if ((!isCovered && !isStraggler(step, result)) || isPinned(step.event))
             result.push_back(step);
     }
     return result;
@@ -548,7 +548,7 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
     };
     if (standing.next.empty() && end.hosts().size() > 1 && end.committed().lastIndex() > 0 &&
         std::all_of(end.hosts().begin(), end.hosts().end(), hasAllCommitted)) {
-        addSentences(standing, QT_TRANSLATE_NOOP("text", "All servers have the same log."));
+        addSentences(standing, kSameLogs);
     } else if (!steps.empty() && isConclusion(steps.back())) {
         return;
     } else if (const auto behind = std::find_if(end.hosts().begin(), end.hosts().end(), isBehind);

@@ -76,11 +76,10 @@ static void nameDifference(const Telling& telling, const ServerSet& before) {
 }
 
 static void tellFailedTransfer(const Telling& telling, const Because& because) {
-    StoryStep& step = telling.tellOfHost(StoryKind::detail, kGivesUpTransfer);
-    if (const std::uint64_t waited = because.values[1]; waited > 0)
-        addSentences(step.text, {QT_TRANSLATE_NOOP("text", "%1 has not taken over within %2 ms."),
-                                 {telling.cluster.nameOf(static_cast<ServerId>(because.values[0])),
-                                  asFigure(milliseconds(static_cast<Time>(waited)))}});
+    const auto waited = static_cast<Time>(because.values[1]);
+    telling.tellOfHost(
+        StoryKind::detail, waited > 0 ? kTransferTimesOut : kGivesUpTransfer,
+        {telling.cluster.nameOf(static_cast<ServerId>(because.values[0])), asFigure(milliseconds(waited))});
 }
 
 void Members::observe(const Telling& telling) {

@@ -27,6 +27,8 @@ inline constexpr const char* kIsDropped = QT_TRANSLATE_NOOP("text", "%1 from %2 
 inline constexpr const char* kCutsOff = QT_TRANSLATE_NOOP("text", "The network splits, and cuts off %1.");
 inline constexpr const char* kGivesUpTransfer =
     QT_TRANSLATE_NOOP("text", "%1 gives up the transfer, and goes on leading.");
+inline constexpr const char* kTransferTimesOut =
+    QT_TRANSLATE_NOOP("text", "%2 has not taken over within %3 ms, so %1 gives up the transfer, and goes on leading.");
 inline constexpr const char* kNowCutsOff = QT_TRANSLATE_NOOP("text", "The network changes, and now cuts off %1.");
 inline constexpr const char* kSplitsIntoGroups = QT_TRANSLATE_NOOP("text", "The network splits into the groups %1.");
 inline constexpr const char* kJoinsSides = QT_TRANSLATE_NOOP("text", "The network changes, and joins %1 on one side.");
@@ -102,6 +104,11 @@ inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins
 inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down.");
 inline constexpr const char* kHearsOfTermFrom =
     QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from %3, and steps down.");
+inline constexpr const char* kIsRefusedForTerm =
+    QT_TRANSLATE_NOOP("text", "%1 is refused by %3 because term %2 has begun, and steps down.");
+inline constexpr const char* kTakesOverLate =
+    QT_TRANSLATE_NOOP("text", "Only now does %1 get the request to take over, and so it asks for votes in term %2.");
+inline constexpr const char* kSameLogs = QT_TRANSLATE_NOOP("text", "All servers have the same log.");
 inline constexpr const char* kIsShutDown = QT_TRANSLATE_NOOP("text", "%1 is shut down.");
 inline constexpr const char* kHearsOfTermLate =
     QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from a late request for its vote, and steps down.");
@@ -162,7 +169,7 @@ inline constexpr const char* kWinsAfterFailure =
 inline constexpr const char* kWinsAfterFailures =
     QT_TRANSLATE_NOOP("text", "After %3 terms without a winner, %1 wins term %2.");
 inline constexpr const char* kWinsAfterMoreFailures =
-    QT_TRANSLATE_NOOP("text", "After more failed elections, %1 wins term %2.");
+    QT_TRANSLATE_NOOP("text", "After more terms without a winner, %1 wins term %2.");
 inline constexpr const char* kTimesOutWithVote =
     QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the vote of %3.");
 inline constexpr const char* kTimesOutWithVotes =
@@ -173,6 +180,11 @@ inline constexpr const char* kBeginsJointInShort = QT_TRANSLATE_NOOP("text", "%1
 inline bool says(const Text& text, const char* sentence) {
     return text.source == sentence || std::any_of(text.next.begin(), text.next.end(),
                                                   [sentence](const Text& each) { return says(each, sentence); });
+}
+
+/// Such a sentence has the other server as its last argument.
+inline bool tellsWhoDeposes(const Text& sentence) {
+    return sentence.source == kHearsOfTermFrom || sentence.source == kIsRefusedForTerm;
 }
 
 inline bool tellsLastMessage(const Text& sentence) {

@@ -287,11 +287,18 @@ static Text stillCutOffText(const Telling& telling, Prospect now) {
 /// Only the first of the elections without a majority is told, so this says where they have led.
 static Text raisedTermText(const Cluster& cluster, Term won) {
     Term highest = 0;
-    for (const Host& host : cluster.hosts())
-        highest = std::max(highest, host.server.state().persistent.currentTerm);
+    ServerSet raised;
+    for (const Host& host : cluster.hosts()) {
+        const Term term = host.server.state().persistent.currentTerm;
+        highest = std::max(highest, term);
+        if (term > won)
+            raised.insert(host.id());
+    }
     if (won == 0 || highest <= won + 2)
         return {};
-    return {QT_TRANSLATE_NOOP("text", "Failed elections have raised the term to %1."), {number(highest)}};
+    return {raised.size() == 1 ? QT_TRANSLATE_NOOP("text", "Failed elections have raised the term of %2 to %1.")
+                               : QT_TRANSLATE_NOOP("text", "Failed elections have raised the term to %1."),
+            {number(highest), serverNames(raised, cluster)}};
 }
 
 /// What a fault or a restart means if the cluster stays in the trouble that it was in.

@@ -57,7 +57,7 @@ static int importanceOf(const StoryStep& step) {
         return importanceOf(Kind::committed);
     // Without these, what follows looks like a fault of the program.
     if (step.text.source == kAsksThoughRemoved || step.text.source == kOfEarlierTerm ||
-        says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
+        step.text.source == kTakesOverLate || says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);
     // Such a rule is at work only because somebody has set it up.
     if (step.kind == Kind::detail && step.text.source != kOldLeaderRefused)
@@ -252,7 +252,44 @@ static bool showsLeaderFirst(const Steps& steps, std::size_t position) {
            steps[1].text.source == kCrashes && steps[1].servers.front() == steps[0].servers.front();
 }
 
+/// For each of the `shown` steps, those of `all` since the picture before it that its text will have to name.
+static std::vector<Steps> namedBefore(const Steps& shown, const Steps& all) {
+    std::vector<Steps> named(shown.size());
+    std::size_t next = 0;
+    for (auto step = all.begin(); step != all.end() && next < shown.size(); ++step) {
+        const bool setsScene = step == all.begin() && step->kind == Kind::leader;
+        if (step->event == shown[next].event)
+            ++next;
+        else if (!setsScene && (step->isAction() || !shortestTextOf(*step).empty()))
+            named[next].push_back(*step);
+    }
+    return named;
+}
+
+/// Where one text would name many steps without pictures, one of them takes the picture of a step that the next text
+/// can name by itself.
+static void relieveLongestText(Steps& shown, const Steps& all, const std::set<EventIndex>& kept) {
+    constexpr std::size_t kTooMany = 3;
+    const std::vector<Steps> named = namedBefore(shown, all);
+    const auto longest = std::max_element(named.begin(), named.end(),
+                                          [](const Steps& a, const Steps& b) { return a.size() < b.size(); });
+    if (longest == named.end() || longest->size() < kTooMany)
+        return;
+    const std::vector<int> importances = importancesOf(shown, kept);
+    std::optional<std::size_t> spare;
+    for (std::size_t i = 0; i + 1 < shown.size(); ++i) {
+        if (named[i].empty() && named[i + 1].empty() && !kept.contains(shown[i].event) &&
+            !shortestTextOf(shown[i]).empty() && (!spare || importances[i] <= importances[*spare]))
+            spare = i;
+    }
+    if (!spare)
+        return;
+    shown[*spare] = (*longest)[(longest->size() - 1) / 2];
+    std::sort(shown.begin(), shown.end(), [](const StoryStep& a, const StoryStep& b) { return a.event < b.event; });
+}
+
 void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {
+    const Steps all = steps;
     // With more, a text is about another picture than its own.
     constexpr std::size_t kMostJoined = 2;
     std::set<EventIndex> joinedTo;
@@ -279,6 +316,7 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
         taken.erase(taken.begin() + static_cast<std::ptrdiff_t>(next));
         steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(next));
     }
+    relieveLongestText(steps, all, kept);
 }
 
 } // namespace raft

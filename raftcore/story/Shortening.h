@@ -30,7 +30,7 @@ std::set<EventIndex> beyondRoutine(const std::vector<StoryStep>& steps, const st
 void shorten(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept = {});
 
 /// The same where a step's text can begin with the action before it. So an action or a command gives its picture up to
-/// the outcome right after it, before any outcome is left out.
+/// the outcome right after it, before any outcome is left out. Texts that name many steps are avoided.
 void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept);
 
 /// How many steps an export shows at most by itself. Nobody wants to see each of a run's random faults.

@@ -24,7 +24,8 @@ bool isVictory(const Text& text) {
 
 bool leavesNoTrace(const StoryStep& step) {
     return step.kind == Kind::detail && step.text.source != kEndsJoint && step.text.source != kAsksThoughRemoved &&
-           !tellsLastMessage(step.text) && !says(step.text, kRemembersVote) && step.text.source != kRivalGivesUp;
+           !tellsLastMessage(step.text) && !says(step.text, kRemembersVote) && step.text.source != kRivalGivesUp &&
+           step.text.source != kTransferTimesOut;
 }
 
 Keeping keepingOf(const StoryStep& step) {
@@ -122,7 +123,7 @@ Text majorityOf(const StoryStep& step, const Cluster& then) {
 }
 
 Text stepDownOf(const StoryStep& step) {
-    const bool beginsSo = step.text.source == kHearsOfTerm || step.text.source == kHearsOfTermFrom ||
+    const bool beginsSo = step.text.source == kHearsOfTerm || tellsWhoDeposes(step.text) ||
                           step.text.source == kHearsOfTermLate || step.text.source == kHearsOfHigherTerm ||
                           step.text.source == kHearOfHigherTerm || step.text.source == kLosesQuorum;
     return beginsSo && !step.text.next.empty() ? firstSentenceOf(step.text) : Text();
@@ -155,7 +156,8 @@ Text shortestTextOf(const StoryStep& step) {
         return commitOf(step);
     if (step.kind == Kind::committed && text.source == kSent)
         return step.text.next.front();
-    if (step.kind == Kind::committed || text.source == kHeldUnheard || text.source == kRivalGivesUp)
+    if (step.kind == Kind::committed || text.source == kHeldUnheard || text.source == kRivalGivesUp ||
+        text.source == kTakesOverLate || text.source == kTransferTimesOut)
         return text;
     if (isRefusedForItsLog(step))
         return shortRefusalOf(step);
@@ -248,6 +250,9 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
                       back->arguments});
         return text;
     }
+    const bool isNotLeader = says(step.text, kRedirects) || says(step.text, kRefusesWithoutLeader);
+    if (isRefusal && isNotLeader && !isAlone && step.text.source == kSent)
+        return {QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses %2."), step.text.arguments};
     if (isRefusal || step.text.source == kChangeCommitted || (isAlone && step.text.source == kSeveralCrash))
         return briefTextOf(step);
     if (isAlone && tellsSendingAndCommit(step))

@@ -193,8 +193,12 @@ static Text titleOfOneTerm(const Search& run) {
     return {};
 }
 
+static bool givesUpTransfer(const Search& run) {
+    return run.says(story::kGivesUpTransfer) || run.says(story::kTransferTimesOut);
+}
+
 static Text titleOfTransfer(const Search& run) {
-    if (run.says(story::kGivesUpTransfer))
+    if (givesUpTransfer(run))
         return QT_TRANSLATE_NOOP("text", "When a transfer of leadership fails");
     const auto transfer = run.saying(story::kTransfers);
     const auto next = run.next(transfer, StoryKind::leader);
@@ -303,9 +307,8 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "A leader hands over before it is shut down");
     // One fault makes a handover fail. With others, it is only how the run begins.
     if (run.says(story::kTransfers))
-        return faults > (run.says(story::kCrashes) || run.says(story::kGivesUpTransfer) ? 1 : 0)
-                   ? titleOfFaults(actions)
-                   : titleOfTransfer(run);
+        return faults > (run.says(story::kCrashes) || givesUpTransfer(run) ? 1 : 0) ? titleOfFaults(actions)
+                                                                                    : titleOfTransfer(run);
     if (run.mentions(story::kWasCandidate) && !run.has(StoryKind::noMajority) && !run.has(StoryKind::lost))
         return QT_TRANSLATE_NOOP("text", "A candidate crashes during its election");
     if (run.mentions(story::kFirstByClock))

@@ -83,6 +83,22 @@ bool skipsToEnd(const Story& shortened, const Story& whole) {
            });
 }
 
+/// At most this many steps. If an action gets none, the summary that all logs are equal gives up its place.
+Story proposalOf(const Story& story, std::size_t most, const std::set<raft::EventIndex>& kept) {
+    const auto actionsIn = [](const Story& steps) {
+        return std::ranges::count_if(
+            steps, [](const raft::StoryStep& each) { return each.isAction() || raft::tellsSendingAndCommit(each); });
+    };
+    Story proposed = story;
+    raft::shorten(proposed, most, kept);
+    if (actionsIn(proposed) < actionsIn(story) && endsTwice(story, kept) &&
+        raft::story::says(story.back().text, raft::story::kSameLogs)) {
+        proposed.assign(story.begin(), std::prev(story.end()));
+        raft::shorten(proposed, most, kept);
+    }
+    return proposed;
+}
+
 /// A scene of more than five actions gets two more, if its logs leave room for them on a page.
 std::size_t mostPanelsOf(ExportSource& source, raft::BranchId branch) {
     const raft::Cluster end = source.timeline().history(branch).stateAfter(exportedPartOf(source, branch).second);
@@ -167,8 +183,8 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     const raft::EventIndex turn = turningPointOf(story, source.timeline(), branch);
     std::set<raft::EventIndex> kept{turn};
     raft::shorten(story, kMostListed, kept);
-    Story proposed = story;
-    raft::shorten(proposed, static_cast<std::size_t>(std::lround(kUsualSteps * sizeOfScene(source, branch))), kept);
+    Story proposed =
+        proposalOf(story, static_cast<std::size_t>(std::lround(kUsualSteps * sizeOfScene(source, branch))), kept);
     if (skipsToEnd(proposed, story))
         kept.insert(proposed.back().event);
     // A video or a full figure opens on a cluster that has its leader, unless somebody has had a hand in that election.

@@ -128,6 +128,7 @@ private:
             const ServerState& leader = now.server(step.servers.front());
             const Term term = leader.persistent.currentTerm;
             EXPECT_EQ(leader.role, Role::leader);
+            checkTermsWithoutWinner(text, term);
             for (std::size_t i = 1; i < step.servers.size() && now.defects().empty(); ++i)
                 EXPECT_TRUE(votes_.contains({step.servers[i], term, leader.id}));
         } else if (step.kind == StoryKind::stepsDown) {
@@ -143,6 +144,13 @@ private:
                 EXPECT_LE(each.index, now.committed().lastIndex());
         }
         ++tried[storyKindName(step.kind)];
+    }
+
+    void checkTermsWithoutWinner(const std::string& victory, Term term) {
+        static const std::regex claim("Term (\\d+) had no winner");
+        if (std::smatch found; std::regex_search(victory, found, claim))
+            EXPECT_FALSE(won_.contains(std::stoull(found[1])));
+        won_.insert(term);
     }
 
     void checkImpossible(const StoryStep& step, const std::string& text, const Cluster& now) const {
@@ -197,6 +205,7 @@ private:
     }
 
     std::string run_;
+    std::set<Term> won_;
     std::optional<Narrator> narrator_;
     std::optional<Cluster> end_;
     Safety safety_;

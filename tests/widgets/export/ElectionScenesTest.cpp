@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/widgets/export/ActedScenes.h"
+#include "tests/widgets/export/RandomScene.h"
 
 // An election, and what the new leader does about the logs, are told from their beginning to their end.
 
@@ -184,6 +185,80 @@ TEST_F(ElectionScenes, ALockThatOutlivesItsLeaderIsShownAtEachServer) {
            {"event": 214, "time": 1181931, "do": "submit", "server": "leader", "command": "cas lock free Bob"})",
         245, 5);
     EXPECT_TRUE(has(wordsOfFigure(), "lock=Ana"));
+}
+
+TEST_F(ElectionScenes, ATermThatHadALeaderIsNotSaidToHaveNone) {
+    act(R"({"event": 11, "time": 242271, "do": "stop", "server": 2},
+           {"event": 19, "time": 324918, "do": "submit", "server": "leader", "command": "set paid 90"},
+           {"event": 40, "time": 497998, "do": "stop", "server": 1},
+           {"event": 45, "time": 554570, "do": "disk", "server": 1, "state": "lost"},
+           {"event": 49, "time": 624781, "do": "stop", "server": 3},
+           {"event": 50, "time": 624781, "do": "restart", "server": 1},
+           {"event": 51, "time": 675220, "do": "restart", "server": 2})",
+        60, 3);
+    EXPECT_TRUE(has(texts(), "wins term 2"));
+    EXPECT_FALSE(has(texts(), "without a winner")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ElectionScenes, ATransferThatTakesEffectLateIsToldAsTheCause) {
+    act(R"({"event": 29, "time": 423000, "do": "pause", "server": 1},
+           {"event": 30, "time": 423000, "do": "setOptions", "leadershipTransfer": true},
+           {"event": 31, "time": 423000, "do": "transfer", "to": 1},
+           {"event": 37, "time": 467408, "do": "submit", "server": "leader", "command": "set lock A"},
+           {"event": 71, "time": 856790, "do": "submit", "server": "leader", "command": "set lock A"},
+           {"event": 86, "time": 986657, "do": "resume", "server": 1})",
+        143, 3);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "Only now does S1 get the request to take over")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S1 has not taken over within 150 ms, so S3 gives up")) << raft::listOf(told, "\n");
+    }
+    EXPECT_EQ(texts().back().find("leads term"), std::string::npos) << "a summary must not take an action's slide";
+}
+
+TEST_F(ElectionScenes, FewPanelsOfRandomScenesHaveAWallOfText) {
+    std::size_t panels = 0;
+    std::size_t walls = 0;
+    for (std::uint32_t seed = 1; seed <= 200; ++seed) {
+        open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
+        for (const std::string& text : texts(StepsFor::figure)) {
+            ++panels;
+            walls += std::ranges::count(text, ' ') >= 40 ? 1 : 0;
+        }
+    }
+    EXPECT_LT(100 * walls, 3 * panels / 2) << walls << " of " << panels << " have more than 40 words";
+}
+
+TEST_F(ElectionScenes, ALeaderThatWakesUpIsSaidToBeRefused) {
+    act(R"({"event": 30, "time": 342987, "do": "submit", "server": "leader", "command": "set k 1"},
+           {"event": 67, "time": 537820, "do": "pause", "server": 3},
+           {"event": 113, "time": 1014546, "do": "submit", "server": "leader", "command": "set k 2"},
+           {"event": 149, "time": 1252257, "do": "resume", "server": 3},
+           {"event": 150, "time": 1252257, "do": "submit", "server": 3, "command": "set k 9"})",
+        206, 4);
+    EXPECT_TRUE(has(texts(), "still believes that it leads term 1.")) << raft::listOf(texts(), "\n");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "S1, S2 and S4 refuse entries from its old term 1.")) << raft::listOf(told, "\n");
+}
+
+TEST_F(ElectionScenes, NoStragglerIsToldAsIfItCausedTheCommit) {
+    act(R"({"event": 45, "time": 389026, "do": "partition", "groups": [[1, 2, 5], [3, 4]]},
+           {"event": 46, "time": 389026, "do": "submit", "server": "leader", "command": "set a 1"},
+           {"event": 63, "time": 464367, "do": "stop", "server": 3},
+           {"event": 64, "time": 464367, "do": "healAll"},
+           {"event": 65, "time": 464367, "do": "timeout", "server": 4},
+           {"event": 81, "time": 511118, "do": "submit", "server": "leader", "command": "set b 2"})",
+        98, 5);
+    EXPECT_TRUE(has(texts(), "A client sends b=2 to S4. a=1 and b=2 are committed.")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ElectionScenes, ATermThatOnlyOneServerHasReachedIsNamedAsItsOwn) {
+    act(R"({"event": 22, "time": 353391, "do": "partition", "groups": [[1]]},
+           {"event": 23, "time": 353391, "do": "submit", "server": "leader", "command": "set x 7"},
+           {"event": 90, "time": 988740, "do": "stop", "server": 3},
+           {"event": 91, "time": 988740, "do": "healAll"},
+           {"event": 92, "time": 988740, "do": "timeout", "server": 1})",
+        130, 3);
+    EXPECT_TRUE(has(texts(), "have raised the term of S1 to 4.")) << raft::listOf(texts(), "\n");
 }
 
 } // namespace raftarium

@@ -28,7 +28,9 @@ TEST_F(StepsOfExports, FiveActionsGiveShortExportsThatEndOnTheOutcome) {
         EXPECT_LE(gif().frames.size(), 40U * 12 + 1);
         EXPECT_TRUE(panels.size() >= 3 && panels.size() <= 6) << panels.size();
         EXPECT_TRUE(std::ranges::any_of(panels, &ExportedStep::isTurn));
-        EXPECT_EQ(steps().back().text, all.back().text);
+        const bool endsBeforeSummary =
+            has({all.back().text}, "the same log") && steps().back().moment == all[all.size() - 2].moment;
+        EXPECT_TRUE(steps().back().text == all.back().text || endsBeforeSummary) << steps().back().text;
         EXPECT_GE(gif().to, all[all.size() - 2].moment.events) << "the outcome, or how things stand after it";
     }
 }

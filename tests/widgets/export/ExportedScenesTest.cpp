@@ -588,7 +588,7 @@ TEST_F(StepsOfExports, ALeaderIsDeposedUnderATextThatNamesTheCandidate) {
                then.server(2).votesDenied.empty();
     };
     EXPECT_EQ(textsWhile(isJustDeposed), std::set<std::string>{"S3 hears of term 4 from S2, and steps down."});
-    EXPECT_TRUE(has(texts(), "After more failed elections, S1 wins term 6."));
+    EXPECT_TRUE(has(texts(), "After more terms without a winner, S1 wins term 6."));
 }
 
 TEST_F(StepsOfExports, AnElectionThatIsUnderWayAtACommandIsToldFirst) {
@@ -600,7 +600,7 @@ TEST_F(StepsOfExports, AnElectionThatIsUnderWayAtACommandIsToldFirst) {
              .value());
     for (const Texts& told : {texts(), textsOfGif()}) {
         EXPECT_TRUE(has(told, "S4 hears from no leader")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "S4 hears of term 3 from S2, and steps down")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S4 is refused by S2 because term 3 has begun")) << raft::listOf(told, "\n");
     }
 }
 

@@ -91,7 +91,7 @@ TEST_F(LongerScenes, TheRoutineOfJointConsensusGivesWayToOtherActions) {
 
 TEST_F(LongerScenes, ElectionsAreNotCountedIfEarlierOnesHaveFailedUncounted) {
     actPausedLastCopy();
-    EXPECT_TRUE(has(texts(), "After more failed elections, S2 wins")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "After more terms without a winner, S2 wins")) << raft::listOf(texts(), "\n");
 }
 
 TEST_F(LongerScenes, ACatchUpAtTheEndSaysWhatHasSurvived) {
@@ -194,7 +194,7 @@ TEST_F(LongerScenes, AShortVideoShowsTheRepairAndKeepsAFewWordsOfReasons) {
             return each.message->term == 3 && !raft::story::commandsIn(*each.message).empty();
         });
     };
-    EXPECT_TRUE(textsWhile(isRepair).contains("S4 sends its entries to S2 and S3."));
+    EXPECT_TRUE(textsWhile(isRepair).contains("S4 repairs the logs of S2 and S3."));
 }
 
 TEST_F(LongerScenes, AHandoverBeforeAPartitionIsOnlyHowTheSceneBegins) {

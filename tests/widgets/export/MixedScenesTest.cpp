@@ -159,7 +159,7 @@ TEST_F(MixedScenes, ATransferThatFailsIsNotTitledAsOneThatWorks) {
     act(R"({"at": 300, "do": "pause", "server": 1}, {"at": 400, "do": "transfer", "to": 1})", 90, 3,
         R"({"leadershipTransfer": true})");
     EXPECT_EQ(source_->title(), "When a transfer of leadership fails");
-    EXPECT_TRUE(has(texts(), "S1 has not taken over within 150 ms."));
+    EXPECT_TRUE(has(texts(), "S1 has not taken over within 150 ms, so"));
 }
 
 TEST_F(MixedScenes, AFigureWithoutRoomStillSaysThatAServerCatchesUp) {

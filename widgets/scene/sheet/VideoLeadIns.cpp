@@ -80,7 +80,8 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
     // Without the repair, a heartbeat would seem to replace entries.
     const std::string brief =
         isOutcome || firstMarked(timeline.history(), *first, last + 1, raft::mark::kDeleted)
-            ? words.say({QT_TRANSLATE_NOOP("text", "%2 sends its entries to %1."), text.arguments})
+            ? words.say(raft::story::counted(refusing.size(), QT_TRANSLATE_NOOP("text", "%2 repairs the log of %1."),
+                                             QT_TRANSLATE_NOOP("text", "%2 repairs the logs of %1."), text.arguments))
             : "";
     // A step that speaks of refusals has to show them.
     if (const raft::Event end = cursor.event(timeline.branch(), last);
