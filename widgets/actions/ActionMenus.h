@@ -91,10 +91,10 @@ private:
     /// An entry that takes the action. It is disabled if the action is impossible, or if `whyIdle` says why it would
     /// change nothing.
     QAction* add(QMenu& menu, const QString& text, const raft::Action& action, const QString& whyIdle = {});
-    /// Like `add`, with a check mark if the action's result is already in place.
     /// For an action that needs an option with no other effect. If that is off, the entry switches it on.
     QAction* addWithOption(QMenu& menu, const QString& text, const raft::Action& action,
                            const raft::Action& switchingOn);
+    /// Like `add`, with a check mark if the action's result is already in place.
     void addChoice(QMenu& menu, const QString& text, const raft::Action& action, bool isMade);
 
     Session& session_;

@@ -167,7 +167,7 @@ void CommandField::submit(raft::ServerId server) {
     const QString line = text().trimmed().isEmpty() ? placeholderText() : text().trimmed();
     const auto command = raft::Command::parse(line.toStdString());
     if (!command) {
-        answer(errorText(command.error(), session_.cluster()));
+        emit answered(errorText(command.error(), session_.cluster()));
         return;
     }
     // A presentation's field can be gone when a live server answers.
@@ -175,13 +175,14 @@ void CommandField::submit(raft::ServerId server) {
         if (!isThere)
             return;
         request_ = session_.cluster().requests().size();
+        outcome_.clear();
         setPlaceholderText(QStringLiteral("set x %1").arg(request_ + 1));
         lookForAnswer();
     };
     if (const QString why = session_.tryToAct(raft::action::Submit{*command, server}, follow); !why.isEmpty()) {
-        answer(server == 0 && session_.cluster().leader() == 0
-                   ? tr("“%1” was not sent, because there is no leader.").arg(line)
-                   : why);
+        emit answered(server == 0 && session_.cluster().leader() == 0
+                          ? tr("“%1” was not sent, because there is no leader.").arg(line)
+                          : why);
         return;
     }
     history_.removeAll(line);
@@ -216,23 +217,16 @@ QStringList CommandField::candidates() const {
     return lines;
 }
 
-void CommandField::answer(const QString& answer) {
-    answer_ = answer;
-    emit answered(answer);
-}
-
+/// Only a change is told, so that an old answer does not replace the refusal of a later command.
 void CommandField::lookForAnswer() {
     const auto& requests = session_.cluster().requests();
     // Before the command was submitted, there is no result.
-    if (request_ == 0 || request_ > requests.size()) {
-        if (!answer_.isEmpty())
-            answer({});
-        return;
-    }
-    const raft::Request& request = requests[static_cast<std::size_t>(request_ - 1)];
-    const QString now = sayText(raft::outcome(request, session_.cluster()));
-    if (now != answer_)
-        answer(now);
+    const QString now =
+        request_ == 0 || request_ > requests.size()
+            ? QString()
+            : sayText(raft::outcome(requests[static_cast<std::size_t>(request_ - 1)], session_.cluster()));
+    if (std::exchange(outcome_, now) != now)
+        emit answered(now);
 }
 
 } // namespace raftarium

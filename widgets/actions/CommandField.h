@@ -48,7 +48,6 @@ protected:
 private:
     void recall(int step);
     void lookForAnswer();
-    void answer(const QString& answer);
     [[nodiscard]] QStringList candidates() const;
     void makeRoom();
 
@@ -63,7 +62,8 @@ private:
     raft::ServerId target_ = 0;
     /// The request whose result is awaited; 0 if none.
     std::uint64_t request_ = 0;
-    QString answer_;
+    /// What was last said about that request.
+    QString outcome_;
 };
 
 } // namespace raftarium

@@ -70,6 +70,16 @@ TEST_F(CommandTest, ABadCommandIsExplainedAndNothingIsDone) {
     EXPECT_TRUE(answer().contains("put"));
 }
 
+TEST_F(CommandTest, AnEarlierAnswerDoesNotReplaceARefusal) {
+    electLeader();
+    submitAndWait("set x 1");
+
+    submit("put y 2");
+    session().seek(session().events() + 1);
+
+    EXPECT_TRUE(answer().contains("put")) << answer().toStdString();
+}
+
 TEST_F(CommandTest, EveryCommandOfTheStoreIsAnswered) {
     electLeader();
 
