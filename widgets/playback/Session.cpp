@@ -2,6 +2,7 @@
 #include "widgets/playback/Session.h"
 
 #include "raftcore/explain/Explain.h"
+#include "raftcore/history/Conditions.h"
 #include "raftcore/history/Repair.h"
 #include "raftcore/live/LiveRun.h"
 #include "widgets/scene/words/Differences.h"
@@ -509,12 +510,14 @@ void Session::reach(const raft::Moment& moment) {
     move();
 }
 
-void Session::setCaptionAt(const raft::Moment& moment, const QString& caption) {
+void Session::setCaptionAt(const raft::Moment& moment, const QString& caption, raft::EventIndex lasts) {
     reach(moment);
     const raft::Bookmark* last = timeline_.tree().bookmarkAt(moment);
-    raft::Bookmark bookmark =
-        last && last->events == moment.events ? *last : raft::Bookmark{moment.branch, moment.events, {}};
+    const bool isNew = !last || last->events != moment.events;
+    raft::Bookmark bookmark = isNew ? raft::Bookmark{moment.branch, moment.events, {}} : *last;
     bookmark.caption = caption.toStdString();
+    if (isNew && lasts > 0)
+        bookmark.until = raft::condition::Events{lasts};
     if (bookmark.caption.empty() && bookmark.notes.empty())
         timeline_.editor().removeBookmark(bookmark.branch, bookmark.events);
     else

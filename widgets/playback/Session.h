@@ -118,8 +118,9 @@ public:
     /// Computes the shown branch up to a moment that an export has looked ahead to. If the present moment was the end
     /// of the run, it stays the end.
     void reach(const raft::Moment& moment);
-    /// Gives any moment a caption. An empty one removes the bookmark there, unless that has notes.
-    void setCaptionAt(const raft::Moment& moment, const QString& caption);
+    /// Gives any moment a caption. An empty one removes the bookmark there, unless that has notes. A new caption ends
+    /// after `lasts` events, unless that is 0.
+    void setCaptionAt(const raft::Moment& moment, const QString& caption, raft::EventIndex lasts);
     /// Changes all captions automatically rather than as a user edit, for example to translate them.
     void changeCaptions(const std::function<void(std::string& caption)>& change);
     /// Removes the bookmark at the present moment; false if there is none.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/dialog/ExportStepList.h"
 #include "app/cli/CommandLine.h"
+#include "raftcore/simulation/actions/Actions.h"
 #include "tests/Needs.h"
 #include "tests/app/commands/ExportingFixture.h"
 #include "widgets/export/Export.h"
@@ -179,6 +180,22 @@ TEST_F(EditingSteps, TheEditorLeavesOutTheActionsThatStayBeforeItsWords) {
     const QString staying = list_->item(row)->text().section('.', 0, 0);
     EXPECT_TRUE(list_->item(row)->text().endsWith(". Mine.")) << list_->item(row)->text().toStdString();
     EXPECT_FALSE(offered.isEmpty() || offered.contains(staying)) << offered.toStdString();
+}
+
+TEST_F(EditingSteps, ARewordedStepEndsInTheWindowWithTheNextStep) {
+    electLeader();
+    session().act(raft::action::Stop{cluster().leader() == 1 ? raft::ServerId{2} : raft::ServerId{1}});
+    const raft::EventIndex crash = session().events();
+    session().act(raft::action::Submit{raft::Command::parse("set x 1").value(), 0});
+    session().seek(crash + 60);
+    openSteps(ExportPurpose::handout);
+    ASSERT_TRUE(list_->item(1)->text().contains("crashes"));
+    reword(1, "Nothing is committed.");
+    close();
+
+    EXPECT_EQ(session().caption(), QString());
+    session().seek(crash);
+    EXPECT_EQ(session().caption(), "Nothing is committed.");
 }
 
 TEST_F(EditingSteps, AStepThatIsOnlyNamedHasHalfATickAndCanBeDropped) {

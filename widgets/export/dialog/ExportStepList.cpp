@@ -135,7 +135,10 @@ void ExportStepList::followItem(QListWidgetItem* item) {
     if (isReworded) {
         step.text = text.toStdString();
         step.isProposed = step.isProposed || !text.isEmpty();
-        emit captionWanted(step.moment, text);
+        const auto next = std::ranges::find_if(steps_, [&step](const ExportedStep& each) {
+            return each.moment.branch == step.moment.branch && each.moment.events > step.moment.events;
+        });
+        emit captionWanted(step.moment, text, next == steps_.end() ? 0 : next->moment.events - step.moment.events);
     }
     if (wanted == checkStateOf(step))
         return;

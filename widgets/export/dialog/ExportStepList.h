@@ -25,8 +25,8 @@ public:
 signals:
     /// Nothing means that the program's proposal holds again.
     void tickWanted(const raft::Moment& moment, std::optional<bool> isShown);
-    /// An empty text gives the step the program's words back.
-    void captionWanted(const raft::Moment& moment, const QString& text);
+    /// An empty text gives the step the program's words back. The next step comes `lasts` events later; 0 if none does.
+    void captionWanted(const raft::Moment& moment, const QString& text, raft::EventIndex lasts);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
