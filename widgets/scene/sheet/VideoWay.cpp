@@ -71,8 +71,9 @@ void VideoWay::goTo(double seconds, double speed, raft::Timeline& timeline) cons
     }
     if (time > timeline.moment().time)
         timeline.seekTime(time, 0);
-    if (timeline.moment().events > end_)
-        timeline.seek(end_);
+    // The clock stops just before the event that must not be seen, so that timers and messages do not jump back.
+    if (const raft::Moment now = timeline.moment(); now.events > end_)
+        timeline.go({now.branch, end_, now.time});
 }
 
 } // namespace scene
