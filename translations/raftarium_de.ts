@@ -30601,10 +30601,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ablehnung</translation>
     </message>
     <message>
-        <source>snapshot on its way</source>
-        <translation>Snapshot unterwegs</translation>
-    </message>
-    <message>
         <source>lost message</source>
         <translation>verlorene Nachricht</translation>
     </message>
@@ -30898,10 +30894,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Eine Mehrheit hat %2, aber ihre Antworten erreichen %1 nicht. Deshalb ist es nicht committet.</translation>
     </message>
     <message>
-        <source>A leader crashes before it has committed</source>
-        <translation>Ein Leader stürzt ab, bevor er committet hat</translation>
-    </message>
-    <message>
         <source>PreVote: a server asks before it begins a new term</source>
         <translation>PreVote: Ein Server fragt, bevor er einen neuen Term beginnt</translation>
     </message>
@@ -31078,10 +31070,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>CheckQuorum is turned on: a leader now steps down if it does not hear from a majority.</source>
         <translation>CheckQuorum wird eingeschaltet: Ein Leader tritt jetzt zurück, wenn er von keiner Mehrheit hört.</translation>
-    </message>
-    <message>
-        <source>Some missing entries were no longer in the log of %1.</source>
-        <translation>Manche fehlenden Einträge waren nicht mehr im Log von %1.</translation>
     </message>
     <message>
         <source>First without %1, then with it</source>
@@ -31266,10 +31254,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A write without an answer can still be committed</source>
         <translation>Auch ein Schreiben ohne Antwort kann noch committet werden</translation>
-    </message>
-    <message>
-        <source>Only now does %1 know of the earlier commit of %2, which has survived.</source>
-        <translation>Erst jetzt weiß %1 vom früheren Commit von %2, der erhalten geblieben ist.</translation>
     </message>
     <message>
         <source>Their disks have kept term, vote and log. They must learn again how much of it is committed.</source>
@@ -31964,6 +31948,38 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%2 repairs the logs of %1.</source>
         <translation>%2 repariert die Logs von %1.</translation>
+    </message>
+    <message>
+        <source>Only with an entry of its own term does %1 learn of the earlier commit of %2, which has survived.</source>
+        <translation>Erst mit einem Eintrag aus dem eigenen Term erfährt %1 vom früheren Commit von %2, der erhalten geblieben ist.</translation>
+    </message>
+    <message>
+        <source>The answers from %1 to %2 are dropped.</source>
+        <translation>Die Antworten von %1 an %2 werden verworfen.</translation>
+    </message>
+    <message>
+        <source>%1 takes a snapshot of its state, and discards its log up to entry %2.</source>
+        <translation>%1 legt einen Snapshot seines Zustands an und verwirft sein Log bis Eintrag %2.</translation>
+    </message>
+    <message>
+        <source>The leader has sent the snapshot, because it had discarded entries that %1 lacked.</source>
+        <translation>Der Leader hat den Snapshot geschickt, weil er Einträge verworfen hatte, die %1 fehlten.</translation>
+    </message>
+    <message>
+        <source>A majority holds %2, but %1 does not know that, and cannot commit yet.</source>
+        <translation>Eine Mehrheit hat %2, aber %1 weiß das nicht und kann noch nicht committen.</translation>
+    </message>
+    <message>
+        <source>A leader crashes before a command is committed</source>
+        <translation>Ein Leader stürzt ab, bevor ein Befehl committet ist</translation>
+    </message>
+    <message>
+        <source>A leader commits only when it hears from a majority</source>
+        <translation>Ein Leader committet erst, wenn er von einer Mehrheit hört</translation>
+    </message>
+    <message>
+        <source>message with a snapshot</source>
+        <translation>Nachricht mit einem Snapshot</translation>
     </message>
 </context>
 </TS>

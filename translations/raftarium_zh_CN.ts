@@ -30569,10 +30569,6 @@ Click to go to the event that wrote it.</source>
         <translation>拒绝</translation>
     </message>
     <message>
-        <source>snapshot on its way</source>
-        <translation>传输中的快照</translation>
-    </message>
-    <message>
         <source>lost message</source>
         <translation>丢失的消息</translation>
     </message>
@@ -30866,10 +30862,6 @@ Click to go to the event that wrote it.</source>
         <translation>多数派持有 %2，但它们的回复到不了 %1。所以它没有被提交。</translation>
     </message>
     <message>
-        <source>A leader crashes before it has committed</source>
-        <translation>领导者在提交之前崩溃</translation>
-    </message>
-    <message>
         <source>PreVote: a server asks before it begins a new term</source>
         <translation>PreVote：服务器先询问，再开始新任期</translation>
     </message>
@@ -31046,10 +31038,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>CheckQuorum is turned on: a leader now steps down if it does not hear from a majority.</source>
         <translation>开启 CheckQuorum：领导者收不到多数派的消息就会退位。</translation>
-    </message>
-    <message>
-        <source>Some missing entries were no longer in the log of %1.</source>
-        <translation>部分缺少的条目已不在 %1 的日志中。</translation>
     </message>
     <message>
         <source>First without %1, then with it</source>
@@ -31234,10 +31222,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A write without an answer can still be committed</source>
         <translation>没有得到回复的写入仍可能被提交</translation>
-    </message>
-    <message>
-        <source>Only now does %1 know of the earlier commit of %2, which has survived.</source>
-        <translation>直到现在，%1 才得知 %2 早已提交，而且保留了下来。</translation>
     </message>
     <message>
         <source>Their disks have kept term, vote and log. They must learn again how much of it is committed.</source>
@@ -31932,6 +31916,38 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%2 repairs the logs of %1.</source>
         <translation>%2 修复 %1 的日志。</translation>
+    </message>
+    <message>
+        <source>Only with an entry of its own term does %1 learn of the earlier commit of %2, which has survived.</source>
+        <translation>有了自己任期的条目，%1 才得知 %2 早已提交，而且保留了下来。</translation>
+    </message>
+    <message>
+        <source>The answers from %1 to %2 are dropped.</source>
+        <translation>从 %1 发往 %2 的回复被丢弃。</translation>
+    </message>
+    <message>
+        <source>%1 takes a snapshot of its state, and discards its log up to entry %2.</source>
+        <translation>%1 为自己的状态生成快照，并丢弃直到条目 %2 的日志。</translation>
+    </message>
+    <message>
+        <source>The leader has sent the snapshot, because it had discarded entries that %1 lacked.</source>
+        <translation>领导者已丢弃 %1 缺少的条目，所以发送了快照。</translation>
+    </message>
+    <message>
+        <source>A majority holds %2, but %1 does not know that, and cannot commit yet.</source>
+        <translation>多数派持有 %2，但 %1 并不知道，所以还不能提交。</translation>
+    </message>
+    <message>
+        <source>A leader crashes before a command is committed</source>
+        <translation>领导者在命令提交之前崩溃</translation>
+    </message>
+    <message>
+        <source>A leader commits only when it hears from a majority</source>
+        <translation>领导者收到多数派的回复后才提交</translation>
+    </message>
+    <message>
+        <source>message with a snapshot</source>
+        <translation>携带快照的消息</translation>
     </message>
 </context>
 </TS>

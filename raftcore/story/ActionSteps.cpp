@@ -2,6 +2,7 @@
 #include "raftcore/story/ActionSteps.h"
 
 #include "raftcore/check/DefectText.h"
+#include "raftcore/explain/Majorities.h"
 #include "raftcore/explain/Reach.h"
 #include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/actions/Actions.h"
@@ -94,6 +95,32 @@ constexpr auto kSilentSwitches = std::to_array<std::pair<std::optional<bool> act
     {&action::SetOptions::singleServerChanges, QT_TRANSLATE_NOOP("text", "Changes of a single server are turned on.")},
     {&action::SetOptions::electionPriority, QT_TRANSLATE_NOOP("text", "Priorities in elections are turned on.")},
 });
+
+/// Names the command whose commit has to wait, because this answer is lost. Empty if other answers will do.
+Text heldUpCommitText(const Cluster& cluster, const Message& lost) {
+    const auto* answer = std::get_if<AppendEntriesReply>(&lost.body);
+    if (!answer || !answer->success || !isPredictable(cluster) || knownLeader(cluster) != lost.to)
+        return {};
+    const ServerState& leader = cluster.server(lost.to);
+    const Log& log = leader.persistent.log;
+    const Index index = answer->matchIndex;
+    if (lost.term != leader.persistent.currentTerm || index <= leader.commitIndex || !log.has(index) ||
+        log.termAt(index) != lost.term || !log.at(index).command())
+        return {};
+    ServerSet holders;
+    ServerSet heard = explaining::answersUnderWay(cluster, lost.to);
+    for (const Host& host : cluster.hosts()) {
+        const Log& own = host.server.state().persistent.log;
+        if (own.has(index) && own.termAt(index) == lost.term)
+            holders.insert(host.id());
+        if (const Progress* peer = leader.progressOf(host.id());
+            host.id() == lost.to || (peer && peer->matchIndex >= index))
+            heard.insert(host.id());
+    }
+    if (!leader.configuration.isMajority(holders) || leader.configuration.isMajority(heard))
+        return {};
+    return {kHeldUnknown, {cluster.nameOf(lost.to), commandNames({{index, log.at(index)}})}};
+}
 
 class ActionTeller {
 public:
@@ -288,6 +315,8 @@ private:
         step.commands = commandsIn(*message);
         if (!step.commands.empty())
             addSentences(step.text, {QT_TRANSLATE_NOOP("text", "It carries %1."), {commandNames(step.commands)}});
+        if (action_.is<action::Drop>() && !step.isMinor)
+            addSentences(step.text, heldUpCommitText(cluster_, *message));
         return true;
     }
 

@@ -453,7 +453,9 @@ static Text commitsLearntLate(const Telling& telling, Index known, Index firstNe
     }
     if (earlier.empty())
         return {};
-    return {QT_TRANSLATE_NOOP("text", "Only now does %1 know of the earlier commit of %2, which has survived."),
+    return {QT_TRANSLATE_NOOP(
+                "text",
+                "Only with an entry of its own term does %1 learn of the earlier commit of %2, which has survived."),
             {telling.name(), commandNames(earlier)}};
 }
 

@@ -12,6 +12,7 @@ namespace {
 
 using Kind = StoryKind;
 
+constexpr const char* kAnswersAreDropped = QT_TRANSLATE_NOOP("text", "The answers from %1 to %2 are dropped.");
 constexpr const char* kAreDropped = QT_TRANSLATE_NOOP("text", "The messages from %1 to %2 are dropped.");
 
 /// That a majority is back, if one of these restarts has said so and the last one has not.
@@ -102,8 +103,12 @@ Steps withLossesAsOne(const Steps& steps, const Cluster& names) {
         }
         StoryStep all = unionOf(run, Kind::action);
         const bool isCut = run.back().text.source == kIsCutOneWay;
-        all.text = {isCut ? kIsCutOneWay : kAreDropped, {serverNames(senders, names), serverNames(receivers, names)}};
-        if (isCut)
+        const bool holdsUpCommit = says(run.back().text, kHeldUnknown) && senders.size() > 1 && all.commands.empty();
+        all.text = {isCut           ? kIsCutOneWay
+                    : holdsUpCommit ? kAnswersAreDropped
+                                    : kAreDropped,
+                    {serverNames(senders, names), serverNames(receivers, names)}};
+        if (isCut || holdsUpCommit)
             all.text.next = run.back().text.next;
         const auto carries = [](const StoryStep& each) { return !each.commands.empty(); };
         if (std::all_of(run.begin(), run.end(), carries))

@@ -507,8 +507,9 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     const auto endsRule = [](const StoryStep& each) {
         return each.kind == Kind::leader || says(each.text, kCannotCommit) || says(each.text, kNoLongerHears);
     };
-    if (fault != steps.end() && std::none_of(fault, steps.end(), endsRule) && isSettled(end) &&
-        prospectOf(end) == Prospect::leaderHasMajority)
+    // After a catch-up, it would read as the lesson of a run in which nobody has doubted the leader.
+    if (steps.back().kind == Kind::standing && fault != steps.end() && std::none_of(fault, steps.end(), endsRule) &&
+        isSettled(end) && prospectOf(end) == Prospect::leaderHasMajority)
         return QT_TRANSLATE_NOOP("text", "No new leader was needed.");
     return {};
 }

@@ -89,10 +89,15 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
     if (const Because* taken = telling.reason(Reason::snapshotTaken);
         taken && (telling.actionStep() || snapshots_++ == 0)) {
         telling.dropActionStep();
+        // An option lets the log keep its last entries.
+        const bool discards = taken->values[2] > 0;
         telling.tellOfHost(
             StoryKind::snapshot,
-            QT_TRANSLATE_NOOP("text", "%1 takes a snapshot of its state, which stands for its log up to entry %2."),
-            {number(taken->values[0])});
+            discards
+                ? QT_TRANSLATE_NOOP("text", "%1 takes a snapshot of its state, and discards its log up to entry %2.")
+                : QT_TRANSLATE_NOOP("text",
+                                    "%1 takes a snapshot of its state, which stands for its log up to entry %2."),
+            {number(discards ? telling.state().persistent.log.baseIndex() : taken->values[0])});
     }
     followRead(telling);
     followRestart(telling);
@@ -289,8 +294,10 @@ void Followers::checkCaughtUp(const Telling& telling) {
               {telling.name(), commandNamesBeside(got, repair.gaveUp)});
     // The snapshot was sent while the server was away, so no step has told why.
     if (repair.hasSnapshot && !repair.getsSnapshot)
-        addSentences(text, {QT_TRANSLATE_NOOP("text", "Some missing entries were no longer in the log of %1."),
-                            {telling.cluster.nameOf(leader)}});
+        addSentences(text,
+                     {QT_TRANSLATE_NOOP(
+                          "text", "The leader has sent the snapshot, because it had discarded entries that %1 lacked."),
+                      {telling.name()}});
     // Its copy looks like the one that the leader is waiting for.
     if (isPredictable(telling.cluster) && !reachesMajority(telling.cluster, leader, MessageKind::appendEntries) &&
         telling.cluster.server(leader).configuration.learners.contains(telling.host->id()))

@@ -68,8 +68,7 @@ Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
     if (members.outgoing.empty() && std::none_of(cluster.hosts().begin(), cluster.hosts().end(), isOnlyHalfLinked))
         return share(kReachesOnly, members.voters);
     if (members.outgoing.empty())
-        return share(QT_TRANSLATE_NOOP("text", "%1 can count on the answers of only %2 of %3 servers."),
-                     members.voters);
+        return share(kHearsOnly, members.voters);
     if (reached.intersection(members.voters).size() < members.votesNeeded())
         return share(QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the %3 new voters."),
                      members.voters);

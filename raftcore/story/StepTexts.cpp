@@ -55,11 +55,12 @@ Text briefTextOf(const StoryStep& step) {
     Text text = step.text;
     // That several can crash at once is rather the point than an aside.
     const bool isOfSeveral = text.source == kSeveralCrash;
-    std::erase_if(
-        text.next, [isOfSeveral, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
-            return ((each.source == kKeepsMajority || each.source == kCanStillElect) && !isOfSeveral) ||
-                   (isLong && (each.source == kNotHeld || each.source == kReachesOnly || each.source == kLacks));
-        });
+    std::erase_if(text.next,
+                  [isOfSeveral, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
+                      return ((each.source == kKeepsMajority || each.source == kCanStillElect) && !isOfSeveral) ||
+                             (isLong && (each.source == kNotHeld || each.source == kReachesOnly ||
+                                         each.source == kHearsOnly || each.source == kLacks));
+                  });
     if (text.source == kBeginsJoint)
         text.source = kBeginsJointInShort;
     if (!text.next.empty())
@@ -193,7 +194,8 @@ Text shortestTextOf(const StoryStep& step) {
     for (const Text& each : step.text.next) {
         if (each.source == kLearnerDoesNotCount || each.source == kLearnersDoNotCount || each.source == kBackInTime ||
             each.source == kBackTooLate || each.source == kIsStillCutOff || each.source == kFirstLearner ||
-            each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer)
+            each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer ||
+            each.source == kHeldUnknown)
             addSentences(text, each);
     }
     return text;

@@ -32,7 +32,7 @@ static Text titleOfChange(std::span<const StoryStep> steps) {
         if (hitsLeader && step.text.source == story::kCrashes && hasCommitted && stopsAll)
             return QT_TRANSLATE_NOOP("text", "What is committed survives a crash of all servers");
         if (hitsLeader && step.text.source == story::kCrashes && !step.commands.empty())
-            return QT_TRANSLATE_NOOP("text", "A leader crashes before it has committed");
+            return QT_TRANSLATE_NOOP("text", "A leader crashes before a command is committed");
         if (hitsLeader && step.text.source == story::kCrashes && isBackAtOnce)
             return QT_TRANSLATE_NOOP("text", "A leader that restarts is only a follower");
         // The leader's crash is only a part of the run then.
@@ -170,6 +170,8 @@ static bool commitsWithoutDifferentServers(const Search& run) {
 static Text titleOfOneTerm(const Search& run) {
     if (run.says(story::kHeldUnheard))
         return QT_TRANSLATE_NOOP("text", "A leader that hears no answers cannot commit");
+    if (run.mentions(story::kHeldUnknown))
+        return QT_TRANSLATE_NOOP("text", "A leader commits only when it hears from a majority");
     if (run.mentions(story::kAbsentCopyCounts))
         return QT_TRANSLATE_NOOP("text", "A copy counts even after its server is gone");
     if (run.has(StoryKind::stuck))
@@ -407,9 +409,10 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
                    : QT_TRANSLATE_NOOP("text", "One cut link deposes a healthy leader");
     }
     // It takes two faults to make a server with an old log ask. With more, that is only one of the things that happen.
-    const bool hasFewFaults = std::count_if(actions.begin(), actions.end(), disturbs) <= 2 && !hasMixedFaults(actions);
-    if ((isAboutVotes || (run.says(story::kRestarts) && hasFewFaults)) &&
-        std::any_of(steps.begin(), steps.end(), isRefusedForItsLog))
+    const bool hasFewFaults = std::count_if(actions.begin(), actions.end(), disturbs) <= 2;
+    const bool comesBack =
+        hasMixedFaults(actions) ? run.says(story::kHeals) && !run.says(story::kRestarts) : run.says(story::kRestarts);
+    if ((isAboutVotes || (comesBack && hasFewFaults)) && std::any_of(steps.begin(), steps.end(), isRefusedForItsLog))
         return QT_TRANSLATE_NOOP("text", "A server with an old log is refused a vote");
     if (isAboutVotes && run.says(story::kVotesSplit))
         return QT_TRANSLATE_NOOP("text", "A split vote");

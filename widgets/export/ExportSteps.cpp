@@ -153,8 +153,9 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
                            .stepDown = words.say(raft::stepDownOf(told)),
                            .brief = words.say(raft::briefTextOf(told)),
                            .shortest = shortestWordsOf(raft::shortestTextOf(step), step, story, history),
-                           .keeping = raft::keepingOf(step)};
-    if (raft::leavesNoTrace(step))
+                           .keeping = raft::keepingOf(step),
+                           .isRemark = raft::leavesNoTrace(step)};
+    if (parts.isRemark)
         parts.shortest.clear();
     // Otherwise the attempt that was refused would seem to be committed.
     if (raft::tellsSendingAndCommit(step) && wasRefusedBefore(step, story))

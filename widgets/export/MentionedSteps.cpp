@@ -198,8 +198,9 @@ private:
                                           story_, source_.timeline().history(branch_));
             listed.parts = {.rank = 1,
                             .isRoutine = true,
-                            .shortest = raft::leavesNoTrace(*each) ? "" : listed.text,
-                            .keeping = listed.parts.keeping};
+                            .shortest = listed.parts.isRemark ? "" : listed.text,
+                            .keeping = listed.parts.keeping,
+                            .isRemark = listed.parts.isRemark};
             listed.isProposed = true;
         }
     }

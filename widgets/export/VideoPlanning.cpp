@@ -154,7 +154,7 @@ raft::Expected<scene::VideoScript> tickedScript(ExportSource& source, const Expo
             shown.text = planned == first.end() ? shown.text : planned->text;
             shown.cuts = told == proposed.steps.end() ? shown.cuts : told->cuts;
             shown.parts.rank = 0;
-        } else if (step.isProposed && step.isOfStory) {
+        } else if (step.isProposed && step.isOfStory && !step.parts.isRemark) {
             plan.unticked.push_back(step.moment.events);
         }
     }

@@ -261,4 +261,26 @@ TEST_F(ElectionScenes, ATermThatOnlyOneServerHasReachedIsNamedAsItsOwn) {
     EXPECT_TRUE(has(texts(), "have raised the term of S1 to 4.")) << raft::listOf(texts(), "\n");
 }
 
+TEST_F(ElectionScenes, AVoteRefusedAfterAHealingIsTheTitle) {
+    act(R"({"event": 20, "time": 343595, "do": "partition", "groups": [[1]]},
+           {"event": 21, "time": 343595, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 34, "time": 429555, "do": "stop", "server": 3}, {"event": 35, "time": 429555, "do": "healAll"})",
+        56);
+    EXPECT_EQ(source_->title(), "A server with an old log is refused a vote");
+}
+
+TEST_F(ElectionScenes, AnOptionThatTheWindowTurnsOnIsNamedInTheStory) {
+    for (const auto& [option, sentence] :
+         {std::pair(R"("leadershipTransfer": true)", "Transfers of leadership are turned on."),
+          std::pair(R"("jointConsensus": true)", "Joint consensus is turned on."),
+          std::pair(R"("singleServerChanges": true)", "Changes of a single server are turned on."),
+          std::pair(R"("electionPriority": true)", "Priorities in elections are turned on."),
+          std::pair(R"("snapshots": {"everyEntries": 0})", "The settings for snapshots change.")}) {
+        act(std::string(R"({"event": 0, "time": 0, "do": "setOptions", )") + option + "}", 1);
+        const auto told = raft::storyOf(source_->timeline(), raft::kMainBranch, 0, 1);
+        ASSERT_FALSE(told.empty());
+        EXPECT_EQ(told.front().text.source, sentence);
+    }
+}
+
 } // namespace raftarium

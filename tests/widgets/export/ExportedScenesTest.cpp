@@ -78,7 +78,7 @@ TEST_F(StepsOfExports, AFigureJoinsAnActionToItsOutcomeBeforeItDropsOne) {
     EXPECT_LE(texts(StepsFor::figure).size(), 6U);
     for (const char* words : {"had not yet committed x=2", "earlier term", "x=2 and y=7 are committed", "S3 restarts"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << raft::listOf(texts(StepsFor::figure), "\n");
-    EXPECT_EQ(source_->title(), "A leader crashes before it has committed");
+    EXPECT_EQ(source_->title(), "A leader crashes before a command is committed");
 }
 
 TEST_F(StepsOfExports, ACrashThatLosesItsMessagesIsOneStep) {

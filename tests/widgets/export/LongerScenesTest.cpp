@@ -440,7 +440,7 @@ TEST_F(LongerScenes, ANewLeaderLearnsOfItsPredecessorsLastCommitWithItsOwn) {
            {"event": 111, "time": 865392, "do": "submit", "server": "leader", "command": "set meal veg"},
            {"event": 156, "time": 1073515, "do": "restart", "server": 3})",
         192, 5);
-    EXPECT_TRUE(has(texts(), "Only now does S5 know of the earlier commit of seat=Ann"));
+    EXPECT_TRUE(has(texts(), "of its own term does S5 learn of the earlier commit of seat=Ann"));
 }
 
 TEST_F(LongerScenes, AShortVideoKeepsAFailedElectionAndACommitButNoStraggler) {

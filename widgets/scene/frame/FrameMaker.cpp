@@ -2,7 +2,6 @@
 #include "widgets/scene/frame/FrameMaker.h"
 
 #include "raftcore/explain/Majorities.h"
-
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/trace/Trace.h"

@@ -389,7 +389,7 @@ const std::vector<FigureItem> kFigureSamples{
     {MessageShape::appendEntries, QT_TRANSLATE_NOOP("text", "new entries"), 60},
     {MessageShape::granted, QT_TRANSLATE_NOOP("text", "entries accepted")},
     {MessageShape::denied, QT_TRANSLATE_NOOP("text", "refusal")},
-    {MessageShape::installSnapshot, QT_TRANSLATE_NOOP("text", "snapshot on its way"), 48},
+    {MessageShape::installSnapshot, QT_TRANSLATE_NOOP("text", "message with a snapshot"), 48},
     {&Samples::lostMessage, QT_TRANSLATE_NOOP("text", "lost message"), 24},
     {&Samples::partition, QT_TRANSLATE_NOOP("text", "partition"), kEntrySample},
     {&Samples::cutLink, QT_TRANSLATE_NOOP("text", "cut link"), 60},

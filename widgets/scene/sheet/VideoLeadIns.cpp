@@ -14,9 +14,8 @@ namespace scene {
 /// How many events before a step are searched for a repair.
 static constexpr raft::EventIndex kFarthest = 100;
 
-/// The first event with this mark from `from` on, before `end`.
-static std::optional<raft::EventIndex> firstMarked(const raft::BranchHistory& history, raft::EventIndex from,
-                                                   raft::EventIndex end, std::uint16_t mark) {
+std::optional<raft::EventIndex> firstMarked(const raft::BranchHistory& history, raft::EventIndex from,
+                                            raft::EventIndex end, std::uint16_t mark) {
     std::optional<raft::EventIndex> first;
     for (auto each = history.previous(end, {mark}); each && *each >= from; each = history.previous(*each, {mark}))
         first = each;

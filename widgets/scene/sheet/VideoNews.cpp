@@ -66,12 +66,13 @@ public:
 
     /// The first message that each broken link swallows shows what the fault means. A reply needs its request.
     void noteSwallowed(const raft::EventRecord& record, const raft::Message& lost) {
-        if (!seen_.insert({record.kind, lost.from, lost.to}).second)
-            return note(record, false, true);
         const raft::EventRecord sending = history_.record(record.cause);
         const auto place = firstNewsFrom(found_.events, sending.index);
-        if (lost.isReply() && sending.kind == raft::EventKind::deliver && sending.index >= from_ &&
-            (place == found_.events.end() || place->event != sending.index))
+        const bool isSendingShown = place != found_.events.end() && place->event == sending.index;
+        // A request that is shown would seem to get no reply at all.
+        if (!seen_.insert({record.kind, lost.from, lost.to}).second && !(lost.isReply() && isSendingShown))
+            return note(record, false, true);
+        if (lost.isReply() && sending.kind == raft::EventKind::deliver && sending.index >= from_ && !isSendingShown)
             found_.events.insert(place, {sending.index, history_.record(sending.cause).time, sending.time});
         found_.events.push_back({record.index, sending.time, record.time});
     }

@@ -45,6 +45,12 @@ raft::EventIndex firstAlike(const raft::BranchHistory& history, raft::EventIndex
     return isAlike ? firstAlike(history, from, *before) : last;
 }
 
+/// The first action, command or timeout between two steps. What comes before it still belongs to the earlier step.
+raft::EventIndex beginningOf(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex step) {
+    constexpr std::uint16_t kBeginnings = raft::mark::kAction | raft::mark::kClient | raft::mark::kElection;
+    return firstMarked(history, from, step, kBeginnings).value_or(from);
+}
+
 /// The kinds of cuts that a step can take, in the order in which they are made.
 std::vector<Cut> cutsOf(const ScriptStep& step) {
     if (step.parts.shortest.empty())
@@ -226,7 +232,10 @@ private:
     [[nodiscard]] bool isPlayed(raft::EventIndex event) const {
         const auto next = std::partition_point(steps_.begin(), steps_.end(),
                                                [event](const ScriptStep& each) { return each.events <= event; });
-        const auto isAhead = [&](raft::EventIndex unticked) { return event < unticked && unticked < next->events; };
+        const raft::EventIndex from = next == steps_.begin() ? plan_.from : std::prev(next)->events;
+        const auto isAhead = [&](raft::EventIndex unticked) {
+            return event < unticked && unticked < next->events && event >= beginningOf(history_, from, unticked);
+        };
         // What the step before has sent is what its text is about.
         const bool isOfLast = next != steps_.begin() && !std::prev(next)->has(Cut::step) &&
                               wayOf(history_.record(event)).first == std::prev(next)->events - 1;

@@ -32,6 +32,8 @@ struct StepParts {
     /// The fewest words for a step that must not vanish soon; empty for others.
     std::string shortest{};
     raft::Keeping keeping = raft::Keeping::usually;
+    /// Whether it only remarks on messages, which can play under another text just as well.
+    bool isRemark = false;
     /// The program's own text, if the author has reworded the step.
     std::string original{};
 };

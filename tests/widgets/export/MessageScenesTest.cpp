@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/widgets/export/ActedScenes.h"
+#include "tests/widgets/export/RandomScene.h"
+
+// Scenes that turn on single messages: lost answers, heartbeats that go on, and snapshots.
+
+namespace raftarium {
+
+class MessageScenes : public ActedScenes {
+protected:
+    void actDrops(const std::string& more) {
+        act(R"({"event": 17, "time": 296810, "do": "submit", "server": "leader", "command": "set x 1"},
+               {"event": 22, "time": 312530, "do": "drop", "id": 20})" +
+                more,
+            57);
+    }
+    void actLossOfBothAnswers() { actDrops(R"(, {"event": 23, "time": 312530, "do": "drop", "id": 19})"); }
+    void actCrashOfDeafLeader() {
+        act(R"({"event": 25, "time": 393567, "do": "block", "to": 3},
+               {"event": 41, "time": 544856, "do": "submit", "server": "leader", "command": "set x 1"},
+               {"event": 85, "time": 926158, "do": "stop", "server": 3},
+               {"event": 96, "time": 1135547, "do": "submit", "server": "leader", "command": "set y 2"})",
+            126);
+    }
+    void actSnapshot(const std::string& kept) {
+        act(R"({"event": 25, "time": 389016, "do": "stop", "server": 2},
+               {"event": 32, "time": 452670, "do": "submit", "server": "leader", "command": "set x 1"},
+               {"event": 47, "time": 579332, "do": "submit", "server": "leader", "command": "set y 2"},
+               {"event": 68, "time": 768273, "do": "setOptions", "snapshots": {"everyEntries": 0, "keepEntries": )" +
+                kept + R"(}},
+               {"event": 69, "time": 768273, "do": "snapshot", "server": 3},
+               {"event": 79, "time": 885949, "do": "restart", "server": 2})",
+            113);
+    }
+    void untick(const char* words) {
+        raft::StoryChoice choice;
+        choice.setTick(source_->timeline(), stepWith(words).moment, false);
+        open(raft::withStory(run_, choice));
+    }
+    /// How many frames of the GIF draw a message of this kind, between two event counts.
+    int framesWith(raft::MessageKind kind, raft::EventIndex from, raft::EventIndex to) {
+        const scene::VideoScript video = gif();
+        const auto isDrawn = [&](const raft::InFlight& each) {
+            return each.message->kind() == kind && !video.hidden.contains({each.cause, each.message->to});
+        };
+        return static_cast<int>(std::ranges::count_if(video.frames, [&](const scene::VideoFrame& frame) {
+            return frame.events >= from && frame.events < to &&
+                   std::ranges::any_of(history().stateAfter(frame.events).inFlight(), isDrawn);
+        }));
+    }
+};
+
+TEST_F(MessageScenes, TheClockOfAVideoNeverRunsBackwards) {
+    for (std::uint32_t seed = 1; seed <= 40; ++seed) {
+        open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
+        const std::vector<scene::VideoFrame> frames = gif().frames;
+        const auto back = std::ranges::adjacent_find(
+            frames, [](const auto& one, const auto& next) { return next.time < one.time || next.events < one.events; });
+        EXPECT_TRUE(back == frames.end()) << "randomScene(" << seed << "), after frame " << back - frames.begin();
+    }
+}
+
+TEST_F(MessageScenes, LostAnswersAreSaidToHoldUpTheCommit) {
+    actLossOfBothAnswers();
+    EXPECT_EQ(source_->title(), "A leader commits only when it hears from a majority");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "The answers from S1 and S2 to S3 are dropped. A majority holds x=1, but S3 does not "
+                              "know that, and cannot commit yet."))
+            << raft::listOf(told, "\n");
+}
+
+TEST_F(MessageScenes, OneLostAnswerOfTwoHoldsUpNothing) {
+    actDrops("");
+    EXPECT_TRUE(has(texts(), "is dropped."));
+    EXPECT_FALSE(has(texts(), "cannot commit")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(MessageScenes, AnUntickedRemarkLeavesTheWayToTheCommit) {
+    actLossOfBothAnswers();
+    const raft::EventIndex remark = stepWith("already has").moment.events;
+    const raft::EventIndex commit = stepWith("x=1 is committed").moment.events;
+    untick("already has");
+    EXPECT_FALSE(has(textsOfGif(), "already has"));
+    EXPECT_GT(framesWith(raft::MessageKind::appendEntriesReply, remark, commit), 6);
+}
+
+TEST_F(MessageScenes, AnUntickedCommandLeavesTheHeartbeatsBeforeIt) {
+    actCrashOfDeafLeader();
+    untick("A client sends x=1");
+    EXPECT_GT(framesWith(raft::MessageKind::appendEntries, 26, 41), 6);
+}
+
+TEST_F(MessageScenes, TheAnswersThatADeafLeaderMissesAreSeenToBeLost) {
+    actCrashOfDeafLeader();
+    EXPECT_GT(framesWith(raft::MessageKind::appendEntriesReply, stepWith("A majority holds x=1").moment.events, 85), 6);
+}
+
+TEST_F(MessageScenes, AVideoShowsTheElectionThatReplacesADeafLeader) {
+    actCrashOfDeafLeader();
+    EXPECT_GT(framesWith(raft::MessageKind::requestVote, 86, 96), 6) << raft::listOf(textsOfGif(), "\n");
+}
+
+TEST_F(MessageScenes, ASnapshotSceneSaysWhatIsDiscardedAndSent) {
+    actSnapshot("0");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "S3 takes a snapshot of its state, and discards its log up to entry 2."));
+        EXPECT_TRUE(told.back().ends_with("sent the snapshot, because it had discarded entries that S2 lacked."))
+            << told.back();
+    }
+}
+
+TEST_F(MessageScenes, ASnapshotThatKeepsEntriesIsNotSaidToDiscardThem) {
+    actSnapshot("1");
+    EXPECT_TRUE(has(texts(), "discards its log up to entry 1.")) << raft::listOf(texts(), "\n");
+    actSnapshot("5");
+    EXPECT_TRUE(has(texts(), "which stands for its log up to entry 2.")) << raft::listOf(texts(), "\n");
+}
+
+} // namespace raftarium
