@@ -28904,10 +28904,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Wahltimer werden weit auseinander gestellt.</translation>
     </message>
     <message>
-        <source>The clock of %1 jumps.</source>
-        <translation>Die Uhr von %1 springt.</translation>
-    </message>
-    <message>
         <source>The clock of %1 keeps time again.</source>
         <translation>Die Uhr von %1 geht wieder richtig.</translation>
     </message>
@@ -29266,10 +29262,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 refuses entries from %2, because it lacks those before them.</source>
         <translation>%1 lehnt Einträge von %2 ab, weil ihm die davor fehlen.</translation>
-    </message>
-    <message>
-        <source>%1 gets entries that it already has, and changes nothing.</source>
-        <translation>%1 bekommt Einträge, die er schon hat, und ändert nichts.</translation>
     </message>
     <message>
         <source>%1 leads already, so nothing happens.</source>
@@ -31980,6 +31972,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>message with a snapshot</source>
         <translation>Nachricht mit einem Snapshot</translation>
+    </message>
+    <message>
+        <source>The clock of %1 jumps %2 ms back, so its timers run out late.</source>
+        <translation>Die Uhr von %1 springt %2 ms zurück, deshalb laufen seine Timer zu spät ab.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 jumps %2 ms ahead, so its timers run out early.</source>
+        <translation>Die Uhr von %1 springt %2 ms vor, deshalb laufen seine Timer zu früh ab.</translation>
+    </message>
+    <message>
+        <source>%1 gets entries that it already has, and does not append them again.</source>
+        <translation>%1 bekommt Einträge, die er schon hat, und hängt sie nicht noch einmal an.</translation>
     </message>
 </context>
 </TS>

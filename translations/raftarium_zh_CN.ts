@@ -28872,10 +28872,6 @@ Click to go to the event that wrote it.</source>
         <translation>选举计时器的到期时间被拉开。</translation>
     </message>
     <message>
-        <source>The clock of %1 jumps.</source>
-        <translation>%1 的时钟跳变。</translation>
-    </message>
-    <message>
         <source>The clock of %1 keeps time again.</source>
         <translation>%1 的时钟恢复正常。</translation>
     </message>
@@ -29234,10 +29230,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 refuses entries from %2, because it lacks those before them.</source>
         <translation>%1 拒绝 %2 的条目，因为它缺少前面的条目。</translation>
-    </message>
-    <message>
-        <source>%1 gets entries that it already has, and changes nothing.</source>
-        <translation>%1 收到已有的条目，不作任何改动。</translation>
     </message>
     <message>
         <source>%1 leads already, so nothing happens.</source>
@@ -31948,6 +31940,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>message with a snapshot</source>
         <translation>携带快照的消息</translation>
+    </message>
+    <message>
+        <source>The clock of %1 jumps %2 ms back, so its timers run out late.</source>
+        <translation>%1 的时钟向后跳了 %2 ms，所以它的计时器会推迟到期。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 jumps %2 ms ahead, so its timers run out early.</source>
+        <translation>%1 的时钟向前跳了 %2 ms，所以它的计时器会提前到期。</translation>
+    </message>
+    <message>
+        <source>%1 gets entries that it already has, and does not append them again.</source>
+        <translation>%1 收到已有的条目，不会再次追加。</translation>
     </message>
 </context>
 </TS>

@@ -201,7 +201,12 @@ private:
     [[nodiscard]] bool tellOfSurroundings() const {
         if (const auto* clock = action_.as<action::Clock>()) {
             if (!clock->speed)
-                return sayOf(clock->server, QT_TRANSLATE_NOOP("text", "The clock of %1 jumps."));
+                return say(
+                    {clock->jump < 0
+                         ? QT_TRANSLATE_NOOP("text", "The clock of %1 jumps %2 ms back, so its timers run out late.")
+                         : QT_TRANSLATE_NOOP("text", "The clock of %1 jumps %2 ms ahead, so its timers run out early."),
+                     {nameOf(clock->server), asFigure(milliseconds(std::abs(clock->jump)))}},
+                    {clock->server});
             if (*clock->speed < kCertain && knownLeader(cluster_) == clock->server)
                 return sayOf(
                     clock->server,

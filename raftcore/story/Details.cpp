@@ -47,7 +47,8 @@ constexpr auto kFirstTexts = std::to_array<DetailText>({
 constexpr auto kSteeredTexts = std::to_array<DetailText>({
     {Reason::appendRefusedMissing,
      QT_TRANSLATE_NOOP("text", "%1 refuses entries from %2, because it lacks those before them.")},
-    {Reason::entriesKnown, QT_TRANSLATE_NOOP("text", "%1 gets entries that it already has, and changes nothing.")},
+    {Reason::entriesKnown,
+     QT_TRANSLATE_NOOP("text", "%1 gets entries that it already has, and does not append them again.")},
 });
 
 Text textOf(const char* sentence, const Telling& telling) {
@@ -241,8 +242,9 @@ void Details::tellFirsts(const Telling& telling) {
                 tellOnce(each.reason, each.text);
         }
         for (const DetailText& each : kSteeredTexts) {
-            // After a drop alone, entries that come twice are as much routine as ever.
-            const bool isCaused = each.reason != Reason::entriesKnown || isRepeatedByHand_;
+            // After a drop alone, entries that come twice are as much routine as ever. While a late message is under
+            // way, they would be taken for it.
+            const bool isCaused = each.reason != Reason::entriesKnown || (isRepeatedByHand_ && awaited_.empty());
             if (isSteered_ && isCaused && each.reason == because.reason && !telling.reason(Reason::entriesAppended))
                 tellOnce(each.reason, each.text);
         }

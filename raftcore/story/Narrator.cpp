@@ -211,6 +211,20 @@ static Text termAtHealingText(const Cluster& cluster) {
         {serverNames(furthest, cluster), number(termOf(ahead)), cluster.nameOf(leader), number(termOf(leader))});
 }
 
+/// What the servers that meet again do not agree on: the term, or else an entry that no heartbeat will remove.
+static Text healingText(const Cluster& cluster) {
+    Text text = termAtHealingText(cluster);
+    const ServerId leader = knownLeader(cluster);
+    if (!text.empty() || leader == 0)
+        return text;
+    for (const ServerId id : reachOf(cluster, leader, MessageKind::appendEntries)) {
+        // An old leader gets that sentence when it steps down.
+        if (const Host* host = cluster.findHost(id); host && !leads(*host) && text.empty())
+            text = unopposedText(cluster, id);
+    }
+    return text;
+}
+
 /// A follower that no longer hears its leader, but can still get a majority's votes, is why an election follows.
 static Text deafFollowerText(const Telling& telling) {
     const Cluster& cluster = telling.cluster;
@@ -348,7 +362,7 @@ void Narrator::observeAction(const Telling& telling) {
     if (isFault || (marks & (mark::kStart | mark::kHeal)) != 0)
         elections_.forgetFailures();
     if ((marks & mark::kHeal) != 0)
-        addSentences(step->text, termAtHealingText(telling.cluster));
+        addSentences(step->text, healingText(telling.cluster));
     const Prospect now = prospectOf(telling.cluster);
     const bool isHarmless = isFault && !step->isMinor && now == Prospect::leaderHasMajority;
     // A timeout or a change of members has steps of its own for that.

@@ -191,11 +191,12 @@ Text shortestTextOf(const StoryStep& step) {
     if (step.kind != Kind::action && !isSending)
         return {};
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
+    const bool hasMajorityAgain = says(step.text, kReachesAgain);
     for (const Text& each : step.text.next) {
-        if (each.source == kLearnerDoesNotCount || each.source == kLearnersDoNotCount || each.source == kBackInTime ||
-            each.source == kBackTooLate || each.source == kIsStillCutOff || each.source == kFirstLearner ||
-            each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer ||
-            each.source == kHeldUnknown)
+        if (((each.source == kLearnerDoesNotCount || each.source == kLearnersDoNotCount) && !hasMajorityAgain) ||
+            each.source == kBackInTime || each.source == kBackTooLate || each.source == kIsStillCutOff ||
+            each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort ||
+            each.source == kHasNoAnswer || each.source == kHeldUnknown)
             addSentences(text, each);
     }
     return text;

@@ -8,6 +8,19 @@ namespace raftarium {
 
 class ElectionScenes : public ActedScenes {
 protected:
+    scene::StageFacts factsAt(const char* words) {
+        static_cast<void>(
+            source_->picture(stepWith(words).moment, source_->look({960, 540}, {scene::Part::stage}), true));
+        return scene::factsOf(source_->maker().frame());
+    }
+    void actLearnerBesideCrash() {
+        act(R"({"event": 14, "time": 276343, "do": "setOptions", "jointConsensus": true},
+           {"event": 15, "time": 276343, "do": "changeConfiguration", "voters": [1, 3], "learners": [2], "method": "joint"},
+           {"event": 56, "time": 539709, "do": "stop", "server": 1},
+           {"event": 76, "time": 763758, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 125, "time": 1335712, "do": "restart", "server": 1})",
+            150);
+    }
     void actCrashOfSuccessor() {
         act(R"({"event": 25, "time": 390988, "do": "submit", "server": "leader", "command": "set cfg v1"},
            {"event": 43, "time": 492957, "do": "setOptions", "leadershipTransfer": true},
@@ -91,11 +104,7 @@ TEST_F(ElectionScenes, AWordInOneStepDoesNotChangeLaterPictures) {
         60);
     run_.story.besideCaptions = true;
     open(run_);
-    const auto showsVote = [this](const char* words) {
-        static_cast<void>(
-            source_->picture(stepWith(words).moment, source_->look({960, 540}, {scene::Part::stage}), true));
-        return scene::factsOf(source_->maker().frame()).servers.at(1).isVoteShown;
-    };
+    const auto showsVote = [this](const char* words) { return factsAt(words).servers.at(1).isVoteShown; };
     EXPECT_TRUE(showsVote("Its vote is gone."));
     EXPECT_FALSE(showsVote("it is committed"));
 }
@@ -281,6 +290,35 @@ TEST_F(ElectionScenes, AnOptionThatTheWindowTurnsOnIsNamedInTheStory) {
         ASSERT_FALSE(told.empty());
         EXPECT_EQ(told.front().text.source, sentence);
     }
+}
+
+TEST_F(ElectionScenes, AJumpOfAClockSaysHowFarAndWhatFollows) {
+    act(R"({"at": 400, "do": "clock", "server": 2, "jump": 1000}, {"at": 600, "do": "clock", "server": 1, "jump": -50})",
+        80);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "The clock of S2 jumps 1000 ms ahead, so its timers run out early."));
+        EXPECT_TRUE(has(told, "The clock of S1 jumps 50 ms back, so its timers run out late."));
+    }
+}
+
+TEST_F(ElectionScenes, ARestartedVoterShowsItsVoteWhileItCanStillBeAsked) {
+    act(R"({"event": 0, "time": 0, "do": "cut", "from": 1, "to": 2}, {"event": 1, "time": 0, "do": "timeout", "server": 1},
+           {"event": 5, "time": 21552, "do": "stop", "server": 3}, {"event": 11, "time": 104587, "do": "restart", "server": 3},
+           {"event": 14, "time": 126767, "do": "timeout", "server": 2})",
+        20);
+    EXPECT_TRUE(factsAt("S3 restarts").servers.at(2).isVoteShown);
+}
+
+TEST_F(ElectionScenes, AVoterThatHasBecomeALearnerShowsNoTimer) {
+    actLearnerBesideCrash();
+    const scene::ServerFact learner = factsAt("is committed").servers.at(1);
+    ASSERT_EQ(learner.membership, scene::Membership::learner);
+    EXPECT_EQ(learner.timer, scene::TimerKind::none);
+}
+
+TEST_F(ElectionScenes, AMajorityThatIsBackMattersMoreThanTheLearner) {
+    actLearnerBesideCrash();
+    EXPECT_FALSE(has(textsOfGif(), "S1 restarts. The learner")) << raft::listOf(textsOfGif(), "\n");
 }
 
 } // namespace raftarium

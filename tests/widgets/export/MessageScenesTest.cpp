@@ -15,6 +15,13 @@ protected:
             57);
     }
     void actLossOfBothAnswers() { actDrops(R"(, {"event": 23, "time": 312530, "do": "drop", "id": 19})"); }
+    void actDelayedCopy() {
+        act(R"({"event": 14, "time": 264327, "do": "submit", "server": "leader", "command": "set x 1"},
+               {"event": 15, "time": 264327, "do": "duplicate", "id": 14},
+               {"event": 16, "time": 264327, "do": "delay", "id": 14, "by": 200},
+               {"event": 28, "time": 299637, "do": "submit", "server": "leader", "command": "set x 2"})",
+            64);
+    }
     void actCrashOfDeafLeader() {
         act(R"({"event": 25, "time": 393567, "do": "block", "to": 3},
                {"event": 41, "time": 544856, "do": "submit", "server": "leader", "command": "set x 1"},
@@ -114,6 +121,66 @@ TEST_F(MessageScenes, ASnapshotThatKeepsEntriesIsNotSaidToDiscardThem) {
     EXPECT_TRUE(has(texts(), "discards its log up to entry 1.")) << raft::listOf(texts(), "\n");
     actSnapshot("5");
     EXPECT_TRUE(has(texts(), "which stands for its log up to entry 2.")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(MessageScenes, ARoutineRepeatIsNotTakenForTheDelayedCopy) {
+    actDelayedCopy();
+    EXPECT_FALSE(has(texts(), "entries that it already has")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "The newer x=2 stays in the log."));
+}
+
+TEST_F(MessageScenes, EntriesThatComeTwiceAreNotSaidToChangeNothing) {
+    actLossOfBothAnswers();
+    EXPECT_EQ(stepWith("already has").text, "S1 gets entries that it already has, and does not append them again.");
+}
+
+TEST_F(MessageScenes, AWriteWithoutAPanelStaysBeforeARewordedOne) {
+    const auto isWriteInFront = [](const ExportedStep& write, const ExportedStep& next) {
+        return write.isOnlyNamed() && write.text.find(", and it is committed.") != std::string::npos && next.isShown();
+    };
+    int tried = 0;
+    for (std::uint32_t seed = 1; seed <= 200; ++seed) {
+        raft::Scenario scene = tests::randomScene(seed, tests::Faults::alsoCutsAndPauses);
+        open(scene);
+        const ExportedSteps listed = listedSteps(*source_, always, StepsFor::figure).value();
+        const auto write = std::ranges::adjacent_find(listed, isWriteInFront);
+        if (write == listed.end())
+            continue;
+        ++tried;
+        scene.bookmarks.push_back({"main", std::next(write)->moment.events, "Mine."});
+        scene.story.besideCaptions = true;
+        open(scene);
+        EXPECT_TRUE(has(texts(StepsFor::figure), "committed. Mine.")) << "randomScene(" << seed << ")";
+    }
+    EXPECT_GT(tried, 0);
+}
+
+TEST_F(MessageScenes, AHeartbeatIsNotSeenToBringAnEntry) {
+    act(R"({"event": 22, "time": 350881, "do": "cut", "from": 2, "to": 3},
+           {"event": 97, "time": 1056468, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 167, "time": 1815972, "do": "submit", "server": "leader", "command": "set x 2"})",
+        205);
+    const scene::VideoScript video = gif();
+    const auto grows = std::ranges::find_if(video.frames, [this](const scene::VideoFrame& each) {
+        return history().stateAfter(each.events).server(2).persistent.log.lastIndex() > 0;
+    });
+    ASSERT_TRUE(grows != video.frames.begin() && grows != video.frames.end());
+    const raft::Cluster before = history().stateAfter(std::prev(grows)->events);
+    for (const raft::InFlight& each : before.inFlight()) {
+        const auto* request = std::get_if<raft::AppendEntries>(&each.message->body);
+        EXPECT_FALSE(request && request->entries.empty() && each.message->to == 2 &&
+                     !video.hidden.contains({each.cause, 2}));
+    }
+}
+
+TEST_F(MessageScenes, AHealingSaysThatHeartbeatsLeaveAStrayEntry) {
+    act(R"({"event": 33, "time": 305297, "do": "partition", "groups": [[3, 4]]},
+           {"event": 34, "time": 305297, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 64, "time": 485755, "do": "stop", "server": 3}, {"event": 163, "time": 1248490, "do": "healAll"},
+           {"event": 222, "time": 1610731, "do": "submit", "server": "leader", "command": "set x 2"})",
+        263, 5);
+    EXPECT_EQ(stepWith("heals").text,
+              "The network heals. S4 keeps x=1, since the leader has nothing else in its place.");
 }
 
 } // namespace raftarium

@@ -39,7 +39,7 @@ void readTimer(const raft::Host& host, const raft::Timing& timing, raft::Time ti
         fact.timer = TimerKind::leading;
     } else if (timing.electionTimers == raft::TimerMode::manual) {
         fact.timer = TimerKind::manual;
-    } else if (host.electionTimer.isSet()) {
+    } else if (host.electionTimer.isSet() && !host.server.state().configuration.learners.contains(host.id())) {
         fact.timer = TimerKind::running;
         const raft::Time whole = std::max(timing.electionTimeout.high, host.electionTimer.time - host.electionStarted);
         const raft::Time left = host.electionTimer.time - time;
@@ -126,11 +126,13 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
         fact.votedForName = frame.cluster.nameOf(fact.votedFor);
     const raft::Host* chosen = frame.cluster.findHost(fact.votedFor);
     const bool isUndecided = chosen && chosen->server.state().role == raft::Role::candidate && state.leader == 0;
-    // That vote is why a late candidate gets none.
+    // That vote is why a late candidate gets none. After a restart, it must not seem lost until such a one asks.
     const auto campaigns = [&state](const raft::Host& each) {
         const raft::ServerState& other = each.server.state();
-        return !each.stopped && other.role == raft::Role::candidate &&
-               other.persistent.currentTerm == state.persistent.currentTerm;
+        const bool isAsking =
+            other.role == raft::Role::candidate && other.persistent.currentTerm == state.persistent.currentTerm;
+        const bool mayAsk = state.leader == 0 && other.persistent.currentTerm + 1 == state.persistent.currentTerm;
+        return !each.stopped && (isAsking || mayAsk);
     };
     const bool isContested = frame.options.isRecording && state.role == raft::Role::follower &&
                              fact.votedFor != host.id() &&
