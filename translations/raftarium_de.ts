@@ -29312,10 +29312,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 tritt zurück.</translation>
     </message>
     <message>
-        <source>%1 asks whether it could win, and keeps its term meanwhile.</source>
-        <translation>%1 fragt, ob er gewinnen könnte, und behält solange seinen Term.</translation>
-    </message>
-    <message>
         <source>%1 asks for votes.</source>
         <translation>%1 bittet um Stimmen.</translation>
     </message>
@@ -31422,10 +31418,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Eine Nachricht von %2 sagt %1, dass %3 committet ist.</translation>
     </message>
     <message>
-        <source>%1 comes back as a follower, because no disk keeps a role.</source>
-        <translation>%1 kommt als Follower zurück, denn keine Platte speichert eine Rolle.</translation>
-    </message>
-    <message>
         <source>A leader that restarts is only a follower</source>
         <translation>Ein Leader ist nach dem Neustart nur Follower</translation>
     </message>
@@ -31984,6 +31976,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 gets entries that it already has, and does not append them again.</source>
         <translation>%1 bekommt Einträge, die er schon hat, und hängt sie nicht noch einmal an.</translation>
+    </message>
+    <message>
+        <source>%1 asks in a pre-vote whether it could win, and keeps its term meanwhile.</source>
+        <translation>%1 fragt, ob er gewinnen könnte (PreVote), und behält solange seinen Term.</translation>
+    </message>
+    <message>
+        <source>%1 comes back as a follower. Its disk has kept term, vote and log, but not its role or its commit index.</source>
+        <translation>%1 kommt als Follower zurück. Seine Platte hat Term, Stimme und Log behalten, aber nicht seine Rolle und seinen Commit-Index.</translation>
+    </message>
+    <message>
+        <source>With PreVote, a server that returns does not disturb the leader</source>
+        <translation>Mit PreVote stört ein zurückkehrender Server den Leader nicht</translation>
     </message>
 </context>
 </TS>

@@ -29280,10 +29280,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 退位。</translation>
     </message>
     <message>
-        <source>%1 asks whether it could win, and keeps its term meanwhile.</source>
-        <translation>%1 询问自己能否当选，任期暂时不变。</translation>
-    </message>
-    <message>
         <source>%1 asks for votes.</source>
         <translation>%1 请求投票。</translation>
     </message>
@@ -31390,10 +31386,6 @@ Click to go to the event that wrote it.</source>
         <translation>来自 %2 的消息告诉 %1，%3 已提交。</translation>
     </message>
     <message>
-        <source>%1 comes back as a follower, because no disk keeps a role.</source>
-        <translation>%1 以跟随者的身份回来，因为磁盘不保存角色。</translation>
-    </message>
-    <message>
         <source>A leader that restarts is only a follower</source>
         <translation>重启后的领导者只是跟随者</translation>
     </message>
@@ -31952,6 +31944,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 gets entries that it already has, and does not append them again.</source>
         <translation>%1 收到已有的条目，不会再次追加。</translation>
+    </message>
+    <message>
+        <source>%1 asks in a pre-vote whether it could win, and keeps its term meanwhile.</source>
+        <translation>%1 询问自己能否当选（PreVote），任期暂时不变。</translation>
+    </message>
+    <message>
+        <source>%1 comes back as a follower. Its disk has kept term, vote and log, but not its role or its commit index.</source>
+        <translation>%1 以跟随者的身份回来。它的磁盘保留了任期、投票和日志，但没有保留角色和提交索引。</translation>
+    </message>
+    <message>
+        <source>With PreVote, a server that returns does not disturb the leader</source>
+        <translation>有了 PreVote，回归的服务器不会干扰领导者</translation>
     </message>
 </context>
 </TS>

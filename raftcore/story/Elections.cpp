@@ -134,10 +134,11 @@ static bool hasMissedChange(const Telling& telling) {
 
 static void tellNoMajority(const Telling& telling, MessageKind request) {
     const ServerId id = telling.host->id();
-    Text text(request == MessageKind::preVote
-                  ? QT_TRANSLATE_NOOP("text", "%1 asks whether it could win, and keeps its term meanwhile.")
-                  : kCannotWin,
-              {telling.name(), number(telling.state().persistent.currentTerm)});
+    Text text(
+        request == MessageKind::preVote
+            ? QT_TRANSLATE_NOOP("text", "%1 asks in a pre-vote whether it could win, and keeps its term meanwhile.")
+            : kCannotWin,
+        {telling.name(), number(telling.state().persistent.currentTerm)});
     addSentences(text, shortfallOf(telling.cluster, id, request));
     if (hasMissedChange(telling))
         addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 has missed the change of members."), {telling.name()}});

@@ -96,8 +96,10 @@ inline constexpr const char* kRivalGivesUp =
 inline constexpr const char* kRefusesWithoutLeader = QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses.");
 inline constexpr const char* kLearnsCommits =
     QT_TRANSLATE_NOOP("text", "%1 hears from %2 how much is committed, and applies %3 again.");
-inline constexpr const char* kLedBefore =
-    QT_TRANSLATE_NOOP("text", "%1 comes back as a follower, because no disk keeps a role.");
+inline constexpr const char* kLedBefore = QT_TRANSLATE_NOOP(
+    "text", "%1 comes back as a follower. Its disk has kept term, vote and log, but not its role or its commit index.");
+inline constexpr const char* kIsStillInTerm =
+    QT_TRANSLATE_NOOP("text", "%1 is still in term %2, so %3 has no reason to step down.");
 inline constexpr const char* kHeldByFew = QT_TRANSLATE_NOOP("text", "%1 hold %2, which is too few for a commit.");
 inline constexpr const char* kWinsWithVote = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.");
 inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3.");

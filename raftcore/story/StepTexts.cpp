@@ -247,6 +247,8 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     if (const auto back = std::find_if(next.text.next.begin(), next.text.next.end(), bringsMajorityBack);
         isAlone && step.kind == Kind::action && back != next.text.next.end()) {
         Text text = shortestTextOf(step);
+        if (step.time == next.time)
+            return text;
         addSentences(text,
                      {back->source == kCanElectAgain ? QT_TRANSLATE_NOOP("text", "For a while, nobody can be elected.")
                                                      : QT_TRANSLATE_NOOP("text", "For a while, %1 cannot commit."),

@@ -178,6 +178,8 @@ static Text titleOfOneTerm(const Search& run) {
         return QT_TRANSLATE_NOOP("text", "No commit without a majority");
     if (commitsWithoutDifferentServers(run))
         return QT_TRANSLATE_NOOP("text", "Each commit can have a different majority");
+    if (run.mentions(story::kIsStillInTerm))
+        return QT_TRANSLATE_NOOP("text", "With PreVote, a server that returns does not disturb the leader");
     if (run.has(StoryKind::noMajority))
         return QT_TRANSLATE_NOOP("text", "No election without a majority");
     if (run.follows(run.saying(story::kIsDropped), StoryKind::committed))

@@ -31,6 +31,17 @@ bool comesTrue(Cluster cluster, const std::function<bool(const Cluster&, const E
     return false;
 }
 
+/// The server that a step says keeps an entry. After a healing, that need not be the step's first.
+ServerId keeperIn(const StoryStep& step, const Cluster& now) {
+    for (const Text& each : step.text.next) {
+        for (const ServerId id : contains(each.source, " keeps %2") ? now.servers() : ServerSet()) {
+            if (now.nameOf(id) == each.arguments.front())
+                return id;
+        }
+    }
+    return step.servers.front();
+}
+
 class StoryReader {
 public:
     explicit StoryReader(std::string run) : run_(std::move(run)) {}
@@ -180,7 +191,7 @@ private:
         expectNever("since the leader has nothing else", [&](const Cluster& later, const EventRecord& /*record*/) {
             const PersistentState& leading = now.server(leader).persistent;
             const bool isSame = later.leader() == leader && later.server(leader).persistent == leading;
-            return isSame && later.server(first).persistent.log.lastIndex() <= leading.log.lastIndex();
+            return isSame && later.server(keeperIn(step, now)).persistent.log.lastIndex() <= leading.log.lastIndex();
         });
         const auto winsItsTerm = [&](const Cluster& later, const EventRecord& record) {
             const auto end = step.kind == StoryKind::noWinner ? step.servers.end() : step.servers.begin() + 1;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/widgets/export/ActedScenes.h"
 #include "tests/widgets/export/RandomScene.h"
+#include "widgets/scene/frame/Details.h"
 
 // An election, and what the new leader does about the logs, are told from their beginning to their end.
 
@@ -319,6 +320,45 @@ TEST_F(ElectionScenes, AVoterThatHasBecomeALearnerShowsNoTimer) {
 TEST_F(ElectionScenes, AMajorityThatIsBackMattersMoreThanTheLearner) {
     actLearnerBesideCrash();
     EXPECT_FALSE(has(textsOfGif(), "S1 restarts. The learner")) << raft::listOf(textsOfGif(), "\n");
+}
+
+TEST_F(ElectionScenes, ALeaderThatRestartsIsToldWhatItsDiskHasKept) {
+    act(write(350, "x=1") + R"(, {"at": 555, "do": "stop", "server": 3}, {"at": 642, "do": "restart", "server": 3})",
+        62);
+    EXPECT_EQ(stepWith("S3 restarts").text,
+              "S3 restarts. It comes back as a follower. Its disk has kept term, vote and "
+              "log, but not its role or its commit index.");
+}
+
+TEST_F(ElectionScenes, ARunThatHasPreVoteFromTheStartNamesIt) {
+    act(R"({"event": 32, "time": 421933, "do": "partition", "groups": [[1]]},
+           {"event": 72, "time": 829364, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 128, "time": 1395183, "do": "healAll"})",
+        166, 3, R"({"preVote": true, "checkQuorum": true})");
+    EXPECT_EQ(source_->title(), "With PreVote, a server that returns does not disturb the leader");
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S1 asks in a pre-vote whether it could win"));
+}
+
+TEST_F(ElectionScenes, TheWordPreVoteDoesNotShowOldVotes) {
+    EXPECT_FALSE(scene::detailsIn("S1 sends PreVote.").votes);
+    EXPECT_TRUE(scene::detailsIn("After PreVote comes RequestVote.").votes);
+}
+
+TEST_F(ElectionScenes, NoStepSaysThatTimersRunDownWhileNoTimePasses) {
+    act(R"({"event": 0, "time": 0, "do": "timeout", "server": 5}, {"event": 1, "time": 0, "do": "timeout", "server": 2})",
+        30, 5);
+    EXPECT_FALSE(has(textsOfGif(), "run down")) << raft::listOf(textsOfGif(), "\n");
+    EXPECT_EQ(gif().frames.front().events, 0U) << "it opens before both timeouts";
+}
+
+TEST_F(ElectionScenes, AMajorityThatIsBackAtOnceIsNotMissedForAWhile) {
+    act(R"({"event": 20, "time": 346258, "do": "stop", "server": 1},
+           {"event": 27, "time": 401927, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 49, "time": 597340, "do": "stop", "server": 2}, {"event": 50, "time": 597340, "do": "restart", "server": 1},
+           {"event": 51, "time": 597340, "do": "submit", "server": "leader", "command": "set y 2"})",
+        81);
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S2 crashes. S1 restarts."))
+        << raft::listOf(texts(StepsFor::figure), "\n");
 }
 
 } // namespace raftarium

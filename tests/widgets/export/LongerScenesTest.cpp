@@ -376,8 +376,7 @@ TEST_F(LongerScenes, APanelTellsAsPastThatAMajorityWasMissing) {
     act(R"({"event": 27, "time": 404093, "do": "stop", "server": 1},
            {"event": 28, "time": 404093, "do": "submit", "server": "leader", "command": "set seat ann"},
            {"event": 44, "time": 521466, "do": "stop", "server": 3},
-           {"event": 45, "time": 521466, "do": "restart", "server": 1},
-           {"event": 46, "time": 521466, "do": "timeout", "server": 1})",
+           {"at": 540, "do": "restart", "server": 1}, {"do": "timeout", "server": 1})",
         69, 3);
     EXPECT_TRUE(has(texts(StepsFor::figure), "S3 crashes. For a while, nobody can be elected. S1 restarts."));
 }

@@ -5,10 +5,11 @@ namespace scene {
 
 Details detailsIn(std::string_view text) {
     const auto has = [text](std::string_view word) { return text.find(word) != std::string_view::npos; };
-    // Who the voters are has nothing to do with whom they have voted for.
+    // Who the voters are has nothing to do with whom they have voted for, and neither has PreVote.
     const auto hasApartFrom = [text](std::string_view word, std::string_view ending) {
         std::size_t at = text.find(word);
-        while (at != std::string_view::npos && text.substr(at + word.size()).starts_with(ending))
+        while (at != std::string_view::npos &&
+               (text.substr(at + word.size()).starts_with(ending) || text.substr(0, at).ends_with("Pre")))
             at = text.find(word, at + 1);
         return at != std::string_view::npos;
     };

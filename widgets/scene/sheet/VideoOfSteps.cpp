@@ -35,10 +35,11 @@ constexpr double kUsualOverlap = 0.5;
 /// With more elections than this, there is no time to watch each.
 constexpr std::ptrdiff_t kMostElections = 8;
 
-/// The first of the crashes, restarts or cuts that follow each other quickly, and end with `last`. A step can be about
-/// all of them.
+/// The first of the crashes, restarts, cuts or timeouts that follow each other quickly, and end with `last`. A step can
+/// be about all of them.
 raft::EventIndex firstAlike(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex last) {
-    const std::uint16_t kind = history.record(last).marks & (raft::mark::kStop | raft::mark::kStart | raft::mark::kCut);
+    const std::uint16_t kind = history.record(last).marks &
+                               (raft::mark::kStop | raft::mark::kStart | raft::mark::kCut | raft::mark::kElection);
     const auto before = kind == 0 ? std::nullopt : history.previous(last, {raft::mark::kAction});
     const bool isAlike = before && *before >= from && (history.record(*before).marks & kind) != 0 &&
                          history.record(last).time - history.record(*before).time < raft::kQuickSuccession;
@@ -142,7 +143,10 @@ private:
         // The title says who leads before the first action.
         const bool beginsWithAction =
             !steps_.empty() && (history_.actionAt(first - 1) || !steps_.front().parts.sending.empty());
-        if (standing.empty() || (opening == first && !steps_.empty()) ||
+        // Timers that are said to run down have to move.
+        const bool isFrozen =
+            beginsWithAction && !plan_.beginsThere && history_.timeAfter(opening) == history_.timeAfter(first);
+        if (standing.empty() || isFrozen || (opening == first && !steps_.empty()) ||
             (beginsWithAction && election && !plan_.beginsThere && !plan_.opensThere))
             return;
         const bool stays = plan_.beginsThere || opensOnTimers;

@@ -109,8 +109,11 @@ private:
     std::optional<Rect> freeCorner(Size size) const {
         const Rect& area = layout_.area;
         const Point far{area.right() - size.width, area.bottom() - size.height};
-        for (const Point corner :
-             {far, Point{area.x, far.y}, Point{far.x, area.y}, Point{area.x, layout_.corner.bottom() + 4}}) {
+        const double below = layout_.corner.bottom() + 4;
+        // At the left, it lines up with the other words if there is room.
+        const double left = std::max(area.x, kFromEdge);
+        for (const Point corner : {far, Point{left, far.y}, Point{area.x, far.y}, Point{far.x, area.y},
+                                   Point{left, below}, Point{area.x, below}}) {
             const Rect place{corner.x, corner.y, size.width, size.height};
             if (layout_.isClear(place, 2) && isUntaken(place) && !isOnWay(place) && !isAmongMessages(place))
                 return place;
