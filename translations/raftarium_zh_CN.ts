@@ -31947,7 +31947,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 asks in a pre-vote whether it could win, and keeps its term meanwhile.</source>
-        <translation>%1 询问自己能否当选（PreVote），任期暂时不变。</translation>
+        <translation>%1 通过预投票询问自己能否当选，任期暂时不变。</translation>
     </message>
     <message>
         <source>%1 comes back as a follower. Its disk has kept term, vote and log, but not its role or its commit index.</source>
