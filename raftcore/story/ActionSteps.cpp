@@ -32,7 +32,7 @@ std::string messageWords(const Message& message) {
     case MessageKind::clientRequest:
         return asWords(QT_TRANSLATE_NOOP("text", "A request"));
     default:
-        return asWords(QT_TRANSLATE_NOOP("text", "An answer"));
+        return asWords(kAnAnswer);
     }
 }
 
@@ -95,32 +95,6 @@ constexpr auto kSilentSwitches = std::to_array<std::pair<std::optional<bool> act
     {&action::SetOptions::singleServerChanges, QT_TRANSLATE_NOOP("text", "Changes of a single server are turned on.")},
     {&action::SetOptions::electionPriority, QT_TRANSLATE_NOOP("text", "Priorities in elections are turned on.")},
 });
-
-/// Names the command whose commit has to wait, because this answer is lost. Empty if other answers will do.
-Text heldUpCommitText(const Cluster& cluster, const Message& lost) {
-    const auto* answer = std::get_if<AppendEntriesReply>(&lost.body);
-    if (!answer || !answer->success || !isPredictable(cluster) || knownLeader(cluster) != lost.to)
-        return {};
-    const ServerState& leader = cluster.server(lost.to);
-    const Log& log = leader.persistent.log;
-    const Index index = answer->matchIndex;
-    if (lost.term != leader.persistent.currentTerm || index <= leader.commitIndex || !log.has(index) ||
-        log.termAt(index) != lost.term || !log.at(index).command())
-        return {};
-    ServerSet holders;
-    ServerSet heard = explaining::answersUnderWay(cluster, lost.to);
-    for (const Host& host : cluster.hosts()) {
-        const Log& own = host.server.state().persistent.log;
-        if (own.has(index) && own.termAt(index) == lost.term)
-            holders.insert(host.id());
-        if (const Progress* peer = leader.progressOf(host.id());
-            host.id() == lost.to || (peer && peer->matchIndex >= index))
-            heard.insert(host.id());
-    }
-    if (!leader.configuration.isMajority(holders) || leader.configuration.isMajority(heard))
-        return {};
-    return {kHeldUnknown, {cluster.nameOf(lost.to), commandNames({{index, log.at(index)}})}};
-}
 
 class ActionTeller {
 public:

@@ -18,8 +18,6 @@ static bool isCommandEntry(const Entry& entry) {
 
 static bool hasWholeLog(const Host& host) { return !host.knowledge || host.knowledge->hasWholeLog(); }
 
-static bool holdsEntry(const Log& log, Index index, Term term) { return log.has(index) && log.termAt(index) == term; }
-
 static bool isCrash(const Telling& telling) { return telling.event.action && telling.event.action->is<action::Stop>(); }
 
 /// Whether the event can take entries from a disk.

@@ -103,12 +103,14 @@ Steps withLossesAsOne(const Steps& steps, const Cluster& names) {
         }
         StoryStep all = unionOf(run, Kind::action);
         const bool isCut = run.back().text.source == kIsCutOneWay;
-        const bool holdsUpCommit = says(run.back().text, kHeldUnknown) && senders.size() > 1 && all.commands.empty();
-        all.text = {isCut           ? kIsCutOneWay
-                    : holdsUpCommit ? kAnswersAreDropped
-                                    : kAreDropped,
+        const bool areAnswers = std::all_of(run.begin(), run.end(), [](const StoryStep& each) {
+            return each.text.arguments.front() == asWords(kAnAnswer);
+        });
+        all.text = {isCut        ? kIsCutOneWay
+                    : areAnswers ? kAnswersAreDropped
+                                 : kAreDropped,
                     {serverNames(senders, names), serverNames(receivers, names)}};
-        if (isCut || holdsUpCommit)
+        if (isCut || areAnswers)
             all.text.next = run.back().text.next;
         const auto carries = [](const StoryStep& each) { return !each.commands.empty(); };
         if (std::all_of(run.begin(), run.end(), carries))
@@ -176,8 +178,10 @@ Steps withMovedPartitions(const Steps& steps, const IsPinned& isPinned) {
 Steps withLossesOfCrash(const Steps& steps) {
     const auto continues = [](StepRun run, const StoryStep& next) {
         const StoryStep& last = run.back();
-        // Both sentences end with the senders and the receivers.
-        return (last.text.source == kIsDropped || last.text.source == kAreDropped) && next.text.source == kCrashes &&
+        const bool isDrop =
+            last.text.source == kIsDropped || last.text.source == kAreDropped || last.text.source == kAnswersAreDropped;
+        // These sentences end with the senders and the receivers.
+        return isDrop && next.text.source == kCrashes &&
                next.time == last.time && last.text.arguments.end()[-2] == next.text.arguments.front();
     };
     return mergedRuns(steps, continues, [](StepRun run) {
@@ -260,7 +264,8 @@ void nameEarlyTimeouts(Steps& steps) {
     // Whether a leader steps down before the next one is elected.
     bool deposes = false;
     for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-        deposes = says(step->text, kHearsOfTermFrom) || says(step->text, kIsRefusedForTerm) ||
+        deposes = tellsWhoDeposes(step->text) ||
+                  std::any_of(step->text.next.begin(), step->text.next.end(), tellsWhoDeposes) ||
                   (deposes && step->kind != Kind::leader);
         if (step->text.source == kTimerRunsOut && deposes)
             step->text.source = kTimerRunsOutEarly;

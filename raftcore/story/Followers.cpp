@@ -89,15 +89,17 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
     if (const Because* taken = telling.reason(Reason::snapshotTaken);
         taken && (telling.actionStep() || snapshots_++ == 0)) {
         telling.dropActionStep();
+        const auto lastIncluded = taken->values[0];
+        const auto discardedEntries = taken->values[2];
         // An option lets the log keep its last entries.
-        const bool discards = taken->values[2] > 0;
+        const bool discards = discardedEntries > 0;
         telling.tellOfHost(
             StoryKind::snapshot,
             discards
                 ? QT_TRANSLATE_NOOP("text", "%1 takes a snapshot of its state, and discards its log up to entry %2.")
                 : QT_TRANSLATE_NOOP("text",
                                     "%1 takes a snapshot of its state, which stands for its log up to entry %2."),
-            {number(discards ? telling.state().persistent.log.baseIndex() : taken->values[0])});
+            {number(discards ? telling.state().persistent.log.baseIndex() : lastIncluded)});
     }
     followRead(telling);
     followRestart(telling);

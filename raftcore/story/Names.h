@@ -24,6 +24,7 @@ inline constexpr const char* kGaveUp = QT_TRANSLATE_NOOP("text", "%1 gave up %2.
 inline constexpr const char* kIsPaused = QT_TRANSLATE_NOOP("text", "%1 is paused.");
 inline constexpr const char* kTimerRunsOut = QT_TRANSLATE_NOOP("text", "The election timer of %1 runs out.");
 inline constexpr const char* kIsDropped = QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is dropped.");
+inline constexpr const char* kAnAnswer = QT_TRANSLATE_NOOP("text", "An answer");
 inline constexpr const char* kCutsOff = QT_TRANSLATE_NOOP("text", "The network splits, and cuts off %1.");
 inline constexpr const char* kGivesUpTransfer =
     QT_TRANSLATE_NOOP("text", "%1 gives up the transfer, and goes on leading.");

@@ -212,16 +212,16 @@ static Text termAtHealingText(const Cluster& cluster) {
 
 /// What the servers that meet again do not agree on: the term, or else an entry that no heartbeat will remove.
 static Text healingText(const Cluster& cluster) {
-    Text text = termAtHealingText(cluster);
     const ServerId leader = knownLeader(cluster);
-    if (!text.empty() || leader == 0)
-        return text;
+    if (Text ofTerm = termAtHealingText(cluster); !ofTerm.empty() || leader == 0)
+        return ofTerm;
     for (const ServerId id : reachOf(cluster, leader, MessageKind::appendEntries)) {
         // An old leader gets that sentence when it steps down.
-        if (const Host* host = cluster.findHost(id); host && !leads(*host) && text.empty())
-            text = unopposedText(cluster, id);
+        const Host* host = cluster.findHost(id);
+        if (Text ofEntry = host && !leads(*host) ? unopposedText(cluster, id) : Text(); !ofEntry.empty())
+            return ofEntry;
     }
-    return text;
+    return {};
 }
 
 /// A follower that no longer hears its leader, but can still get a majority's votes, is why an election follows.

@@ -27,18 +27,28 @@ ServerId furthestAhead(const Cluster& cluster, ServerId asker, MessageKind reque
     return ahead;
 }
 
+/// The leader, the servers that have confirmed its entry at this index, and those whose answers are under way.
+static ServerSet confirmersOf(const Cluster& cluster, ServerId leader, Index index) {
+    ServerSet confirmers = explaining::answersUnderWay(cluster, leader);
+    for (const Host& host : cluster.hosts()) {
+        const Progress* peer = cluster.server(leader).progressOf(host.id());
+        if (host.id() == leader || (peer && peer->matchIndex >= index))
+            confirmers.insert(host.id());
+    }
+    return confirmers;
+}
+
 /// Counts what the leader knows to be stored, and what it can still hear of.
 static bool mayCommitAnything(const Cluster& cluster, ServerId leader) {
     const ServerState& state = cluster.server(leader);
-    ServerSet holders =
-        reachOf(cluster, leader, MessageKind::appendEntries).united(explaining::answersUnderWay(cluster, leader));
+    ServerSet holders = reachOf(cluster, leader, MessageKind::appendEntries)
+                            .united(confirmersOf(cluster, leader, state.commitIndex + 1));
     for (const Host& host : cluster.hosts()) {
-        const Progress* peer = state.progressOf(host.id());
         // A full disk still confirms what it has.
         const bool confirms = host.isActive() && host.server.state().persistent.log.lastIndex() > state.commitIndex &&
                               explaining::passes(cluster, MessageKind::appendEntries, leader, host.id()) &&
                               explaining::passes(cluster, MessageKind::appendEntriesReply, host.id(), leader);
-        if (confirms || (peer && peer->matchIndex > state.commitIndex))
+        if (confirms)
             holders.insert(host.id());
     }
     return state.persistent.log.lastIndex() > state.commitIndex ? state.configuration.isMajority(holders) : false;
@@ -150,6 +160,27 @@ Text unopposedText(const Cluster& cluster, ServerId follower) {
         return {};
     return {QT_TRANSLATE_NOOP("text", "%1 keeps %2, since the leader has nothing else in its place."),
             {cluster.nameOf(follower), commandNames({{next, log.at(next)}})}};
+}
+
+Text heldUpCommitText(const Cluster& cluster, const Message& lost) {
+    const auto* answer = std::get_if<AppendEntriesReply>(&lost.body);
+    if (!answer || !answer->success || !isPredictable(cluster) || knownLeader(cluster) != lost.to)
+        return {};
+    const ServerState& leader = cluster.server(lost.to);
+    const Log& log = leader.persistent.log;
+    const Index index = answer->matchIndex;
+    if (lost.term != leader.persistent.currentTerm || index <= leader.commitIndex ||
+        !holdsEntry(log, index, lost.term) || !log.at(index).command())
+        return {};
+    ServerSet holders;
+    for (const Host& host : cluster.hosts()) {
+        if (holdsEntry(host.server.state().persistent.log, index, lost.term))
+            holders.insert(host.id());
+    }
+    if (!leader.configuration.isMajority(holders) ||
+        leader.configuration.isMajority(confirmersOf(cluster, lost.to, index)))
+        return {};
+    return {kHeldUnknown, {cluster.nameOf(lost.to), commandNames({{index, log.at(index)}})}};
 }
 
 Text changeOfMajority(const Cluster& before, const Cluster& after) {

@@ -11,6 +11,8 @@ namespace raft::story {
 /// Whether "cannot" can be said of this cluster: its servers are ours, and keep the rules.
 bool isPredictable(const Cluster& cluster);
 
+inline bool holdsEntry(const Log& log, Index index, Term term) { return log.has(index) && log.termAt(index) == term; }
+
 /// True if the server runs, and is known to lead.
 bool leads(const Host& host);
 /// The server that `Cluster::leader` names, if that is known; otherwise 0.
@@ -41,6 +43,9 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before);
 
 /// Why a follower keeps a command that its leader does not have. Empty unless its log goes on beyond the leader's.
 Text unopposedText(const Cluster& cluster, ServerId follower);
+
+/// Names the command whose commit has to wait, because this answer is lost. Empty if other answers will do.
+Text heldUpCommitText(const Cluster& cluster, const Message& lost);
 
 /// In very few words, that a majority has been lost or has come back between two moments. Empty if neither is so.
 Text changeOfMajority(const Cluster& before, const Cluster& after);

@@ -33,7 +33,7 @@ namespace {
 constexpr std::size_t kMostMissing = 3;
 
 /// A write that is sent and committed in one step is an action too.
-bool isAuthorsDoing(const raft::StoryStep& step) { return step.isAction() || raft::tellsSendingAndCommit(step); }
+bool isUsersAction(const raft::StoryStep& step) { return step.isAction() || raft::tellsSendingAndCommit(step); }
 
 using Missing = std::vector<const raft::StoryStep*>;
 
@@ -137,7 +137,7 @@ private:
         Missing named = worthNaming(missing_, step);
         // An author's text may replace what was said of the way there, but an action is added unless it has that.
         const auto isCovered = [&](const raft::StoryStep* each) {
-            return !isAuthorsDoing(*each) || listing(*each).isCaption ||
+            return !isUsersAction(*each) || listing(*each).isCaption ||
                    listing(step).text.find(pictureWords().say(raft::firstSentenceOf(each->text))) != std::string::npos;
         };
         if (use_ != StepsFor::video && listing(step).isCaption)
@@ -160,7 +160,7 @@ private:
         for (const raft::StoryStep* each : named)
             listing(*each).isNamed = true;
         std::string whole = textAfter(named, step);
-        std::erase_if(named, [this](const auto* each) { return isAuthorsDoing(*each) && !listing(*each).isCaption; });
+        std::erase_if(named, [this](const auto* each) { return isUsersAction(*each) && !listing(*each).isCaption; });
         listing(step).textAfterActions = textAfter(named, step);
         listing(step).text = std::move(whole);
     }

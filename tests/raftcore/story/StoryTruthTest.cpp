@@ -135,6 +135,8 @@ private:
             EXPECT_FALSE(std::regex_search(std::regex_replace(text, option, ""), jargon));
         }
         checkImpossible(step, text, now);
+        if (contains(text, "does not know that, and cannot commit yet"))
+            checkHeldButUncommitted(step, now);
         if (step.kind == StoryKind::leader) {
             const ServerState& leader = now.server(step.servers.front());
             const Term term = leader.persistent.currentTerm;
@@ -155,6 +157,20 @@ private:
                 EXPECT_LE(each.index, now.committed().lastIndex());
         }
         ++tried[storyKindName(step.kind)];
+    }
+
+    /// The step is about a lost answer, so its last server is the leader.
+    static void checkHeldButUncommitted(const StoryStep& step, const Cluster& now) {
+        const ServerState& leader = now.server(step.servers.back());
+        const Index next = leader.commitIndex + 1;
+        ServerSet holders;
+        for (const Host& host : now.hosts()) {
+            const Log& log = host.server.state().persistent.log;
+            if (log.has(next) && log.at(next) == leader.persistent.log.at(next))
+                holders.insert(host.id());
+        }
+        EXPECT_TRUE(leader.configuration.isMajority(holders));
+        ++tried["cannot commit yet"];
     }
 
     void checkTermsWithoutWinner(const std::string& victory, Term term) {
@@ -256,7 +272,7 @@ TEST(StoryTruth, HoldsInRunsWithFaultsOfEveryKind) {
         readRandomRun(tests::Weather::kFirstNewSeed + seed, {}, "");
     }
     for (const char* claim : {"lost", "caughtUp", "cannot commit that", "cannot commit.", "cannot win",
-                              "nobody can be elected", "configuration", "since the leader has nothing else"})
+                              "nobody can be elected", "configuration", "since the leader has nothing else", "cannot commit yet"})
         EXPECT_GT(StoryReader::tried[claim], 0) << claim;
 }
 

@@ -76,6 +76,12 @@ TEST_F(MessageScenes, LostAnswersAreSaidToHoldUpTheCommit) {
             << raft::listOf(told, "\n");
 }
 
+TEST_F(MessageScenes, DropsAreCalledAnswersOnlyIfAllOfThemAre) {
+    actDrops(R"(, {"event": 23, "time": 312530, "do": "timeout", "server": 1},
+                  {"event": 24, "time": 312530, "do": "drop", "id": 19}, {"event": 25, "time": 312530, "do": "drop", "id": 22})");
+    EXPECT_TRUE(has(texts(), "The messages from S1 and S2 to S3 are dropped.")) << raft::listOf(texts(), "\n");
+}
+
 TEST_F(MessageScenes, OneLostAnswerOfTwoHoldsUpNothing) {
     actDrops("");
     EXPECT_TRUE(has(texts(), "is dropped."));

@@ -14,7 +14,6 @@ namespace scene {
 
 namespace {
 
-/// Whether hiding heartbeats hides this message: a heartbeat, or a reply that only confirms one.
 Answer voteOf(const raft::ServerSet& granted, const raft::ServerSet& denied, raft::ServerId voter) {
     if (granted.contains(voter))
         return Answer::granted;
@@ -127,7 +126,7 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     const raft::Host* chosen = frame.cluster.findHost(fact.votedFor);
     const bool isUndecided = chosen && chosen->server.state().role == raft::Role::candidate && state.leader == 0;
     // That vote is why a late candidate gets none. After a restart, it must not seem lost until such a one asks.
-    const auto campaigns = [&state](const raft::Host& each) {
+    const auto mayAskForVote = [&state](const raft::Host& each) {
         const raft::ServerState& other = each.server.state();
         const bool isAsking =
             other.role == raft::Role::candidate && other.persistent.currentTerm == state.persistent.currentTerm;
@@ -136,7 +135,7 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     };
     const bool isContested = frame.options.isRecording && state.role == raft::Role::follower &&
                              fact.votedFor != host.id() &&
-                             std::any_of(frame.cluster.hosts().begin(), frame.cluster.hosts().end(), campaigns);
+                             std::any_of(frame.cluster.hosts().begin(), frame.cluster.hosts().end(), mayAskForVote);
     fact.isVoteShown = isUndecided || isContested || frame.victory.winner != 0 || wantedDetails(frame).votes;
     fact.votes = votesOf(state, frame.victory);
     fact.hasNumberedMarks = !frame.options.presentation;
