@@ -58,6 +58,8 @@ public:
                 drawConditions(fact, y);
             else if (rows_.notes.width > 0)
                 drawAnswer(fact.id, y);
+            if (frame_.isFigure() && rows_.labels.width <= 0 && isInElection(fact))
+                drawPartInElection(fact, y);
         }
         if (const raft::Request* request = requestToShow(frame_))
             drawRequest(*request);
@@ -298,6 +300,35 @@ private:
         //: A candidate's votes from the voters before and after a change of the cluster, as in "1/3"
         return canvas_.words.say(
             {QT_TRANSLATE_NOOP("text", "old %1, new %2"), {shareOf(members.outgoing), shareOf(members.voters)}});
+    }
+
+    /// On a small disc, the dashes of a candidate are easily missed, and a vote has no sign at all.
+    void drawPartInElection(const ServerFact& fact, double y) {
+        const raft::Request* request = requestToShow(frame_);
+        if (rows_.indexes.width > 0 || !badgesOf(fact, canvas_.words).empty() ||
+            (request && request->server == fact.id))
+            return;
+        const double left = geometry_.columns > 0 ? endOfLogs() + 2 : geometry_.cells.x + 2;
+        const double room = canvas_.size.width - left;
+        const Font strong{plain_.size, Weight::bold};
+        const bool isCandidate = fact.role == RoleFact::candidate || fact.role == RoleFact::preCandidate;
+        const std::string role = isCandidate ? roleWord(fact, canvas_.words) : std::string();
+        std::vector<std::pair<std::string, Font>> lines;
+        if (isCandidate && fits(role, strong, room))
+            lines.emplace_back(role, strong);
+        const std::string vote = voteWords(fact);
+        if (const auto parts = wrapped(canvas_.measure, vote, plain_, room, vote.size());
+            lines.size() + parts.size() <= 2) {
+            for (const std::string& part : parts)
+                lines.emplace_back(part, plain_);
+        }
+        const double step = 1.16 * plain_.size;
+        Point at{left, y + (geometry_.cell.height - step * (static_cast<double>(lines.size()) - 1)) / 2};
+        words_.show(voteId(fact.id, fact.id));
+        for (const auto& [text, font] : lines) {
+            words_.centeredText(at, text, font, theme_.ink, Anchor::left);
+            at.y += step;
+        }
     }
 
     /// Names what the leader keeps about a log, and the server's commitIndex.

@@ -26,6 +26,13 @@ inline Font labelFont(const LogGeometry& logs, Weight weight) {
     return {weight == Weight::bold ? term : plain, weight};
 }
 
+/// A narrow figure has no labels. Whoever takes part in an election has words of this width behind the logs, in sizes
+/// of the text.
+inline constexpr double kElectionWords = 6.4;
+inline bool isInElection(const ServerFact& fact) {
+    return fact.health != Health::stopped && (!fact.votes.empty() || fact.showsVote());
+}
+
 /// Whether they have room for two lines.
 inline bool hasTwoLines(const LogGeometry& logs) { return logs.rowStep >= 2.4 * logs.texts.least; }
 

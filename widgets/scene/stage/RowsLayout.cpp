@@ -20,6 +20,9 @@ constexpr double kRowsMargin = 8;
 constexpr double kRoomForLabels = 520;
 /// The least width of all lanes, relative to a message.
 constexpr double kLeastLanes = 1.65;
+/// The distance between two lanes, in sizes of a message.
+constexpr double kTightLane = 0.9;
+constexpr double kAmpleLane = 1.25;
 /// With this share of their ample width, cells are about square.
 constexpr double kAtEase = 0.7;
 /// The height of a client's row, relative to the text size.
@@ -184,9 +187,6 @@ double indexesWidth(const LogGeometry& logs, int count) {
 /// Lanes take what the logs leave of `room`, and give it up before a log is folded. Nobody can point at an entry of a
 /// recording, so there they also give way to whole commands.
 double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLayout& layout, const Frame& frame) {
-    // The distance between two lanes, in sizes of a message.
-    constexpr double kTightLane = 0.9;
-    constexpr double kAmpleLane = 1.25;
     // Shares of the room.
     constexpr double kBesideFolded = 0.22;
     constexpr double kLeastFair = 0.3;
@@ -206,6 +206,16 @@ double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLay
     // Logs that are folded anyway gain little from narrow lanes.
     const bool canBeWhole = room - logs.least >= least;
     return canBeWhole ? std::min(wanted, room - logs.least) : widthAt(kTightLane, kBesideFolded);
+}
+
+/// In a narrow figure, lanes that the arrows do not need give way to the words about an election.
+double lanesBesideElection(double lanes, double room, LogWidths logs, const StageFacts& facts, const ShownLogs& shown,
+                           const StageLayout& layout) {
+    if (std::none_of(facts.servers.begin(), facts.servers.end(), isInElection) || shown.longest().lastIndex() == 0)
+        return lanes;
+    const double needed = std::max(kLeastLanes, kTightLane * static_cast<double>(facts.messages.size()) + kTightLane);
+    const double spare = room - logs.ample - kElectionWords * layout.sizes.texts.least;
+    return spare >= needed * layout.sizes.glyph ? std::min(lanes, spare) : lanes;
 }
 
 /// Short logs would leave half of a slide empty, so its rows move to the middle. Only what the whole run needs counts,
@@ -250,8 +260,10 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
     const double box = frame.isFigure() && requestToShow(frame)
                            ? std::min(kClientBox * rows.logs.texts.least, room - widths.least)
                            : 0;
-    const double lanes =
-        logs.isBoard() ? kRowsMargin : std::max(box, lanesWidth(room - needed, widths, count, layout, frame));
+    double lanes = lanesWidth(room - needed, widths, count, layout, frame);
+    if (frame.isFigure() && rows.labels.width <= 0)
+        lanes = lanesBesideElection(lanes, room - needed, widths, facts, logs, layout);
+    lanes = logs.isBoard() ? kRowsMargin : std::max(box, lanes);
     // Values that are only welcome move no disc. They make the cells narrow only if the user asks for them.
     const bool isAsked = frame.selected && frame.selected->subject == Subject::server;
     const double atEase = std::max(widths.least, isAsked ? 0 : kAtEase * widths.ample);
