@@ -40,8 +40,11 @@ static void drawState(Sketch& sketch, const Rect& cell, const EntryFact& entry) 
     const std::array dashes{dash, 0.7 * dash};
     if (theme.kind == ThemeKind::paper && entry.state == EntryState::uncommitted)
         return drawOnPaper(sketch, cell, colors, {theme.ink, 2, dashes});
-    if (theme.kind == ThemeKind::paper && entry.state == EntryState::committed)
-        return drawOnPaper(sketch, cell, colors, {theme.ink, 2, {}});
+    // A light grey hides the gap inside the outline, so a second line shows it.
+    if (theme.kind == ThemeKind::paper && entry.state == EntryState::committed) {
+        sketch.box(cell.grown(-0.5), cornerOf(cell), {}, {theme.ink, 1, {}});
+        return sketch.box(cell.grown(-3), cornerOf(cell) / 2, colors.fill, {theme.ink, 1, {}});
+    }
     const Color line = theme.outlined ? theme.ink : colors.line;
     // Light letters need the darker fill.
     const bool isDark = theme.stage.green < theme.ink.green;
