@@ -445,7 +445,10 @@ scene::Sheet ExportSource::movingSlide(raft::BranchId branch, const scene::Video
     goToFrame(branch, clip.frames[frame]);
     scene::SheetWords words{title, {}, {}, {}};
     words.slide = std::move(text);
-    return maker_.sheet(look, words, {.isPlaying = true, .hidden = clip.hidden.empty() ? nullptr : &clip.hidden});
+    return maker_.sheet(look, words,
+                        {.isPlaying = true,
+                         .hidden = clip.hidden.empty() ? nullptr : &clip.hidden,
+                         .towardsLoss = clip.frames[frame].towardsLoss});
 }
 
 void ExportSource::goToFrame(raft::BranchId branch, const scene::VideoFrame& frame) {
@@ -593,6 +596,7 @@ scene::Sheet ExportSource::frame(const scene::VideoScript& video, std::size_t nu
         true, {}, other ? stretch(std::min(video.from, other->from), other->to) : stretch(video.from, video.to)};
     state.hidden = other ? &other->hidden : &video.hidden;
     state.isSettled = shown.isSettled;
+    state.towardsLoss = shown.towardsLoss;
     state.key = &video.samples;
     // Messages that stop in mid-air would seem to belong to the outcome.
     const ExportedStep* last = video.steps.empty() ? nullptr : stepAt(moment(video.steps.back().events));

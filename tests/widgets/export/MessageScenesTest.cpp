@@ -82,6 +82,42 @@ TEST_F(MessageScenes, DropsAreCalledAnswersOnlyIfAllOfThemAre) {
     EXPECT_TRUE(has(texts(), "The messages from S1 and S2 to S3 are dropped.")) << raft::listOf(texts(), "\n");
 }
 
+TEST_F(MessageScenes, AVideosMessageMovesTowardsThePartitionThatLosesIt) {
+    act(R"({"at": 300, "do": "partition", "groups": [[1]]})", 70, 3, R"({"preVote": true})");
+    const scene::VideoScript video = gif();
+    const raft::EventIndex asking = stepWith("pre-vote").moment.events;
+    const scene::SheetLook look = source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
+    std::set<double> places;
+    for (std::size_t i = 0; i < video.frames.size(); ++i) {
+        if (video.frames[i].events != asking)
+            continue;
+        const scene::Sheet sheet = source_->frame(video, i, look);
+        const auto stage = std::ranges::find(sheet.parts, scene::Part::stage, &scene::PlacedPicture::part);
+        for (const scene::Layer& layer : stage->picture.layers) {
+            for (const scene::Primitive& each : layer.primitives) {
+                if (const auto* text = std::get_if<scene::Text>(&each.shape); text && text->text == "?")
+                    places.insert(text->origin.y);
+            }
+        }
+    }
+    EXPECT_GT(places.size(), 5U);
+}
+
+TEST_F(MessageScenes, AFigureShowsWhatAPartitionBesideTheSenderLoses) {
+    act(R"({"at": 300, "do": "partition", "groups": [[1]]}, )" + write(700, "x=1"), 70, 3, R"({"preVote": true})");
+    EXPECT_GT(std::ranges::count(wordsOfFigure(), "?"), 0);
+}
+
+TEST_F(MessageScenes, MessagesThatGoDownWithTheirSenderEndInCrosses) {
+    act(R"({"event": 25, "time": 393551, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 57, "time": 621255, "do": "submit", "server": "leader", "command": "set x 2"},
+           {"event": 58, "time": 621255, "do": "drop", "id": 46}, {"event": 59, "time": 621255, "do": "drop", "id": 45},
+           {"event": 60, "time": 621255, "do": "stop", "server": 3})",
+        72);
+    for (const char* step : {"sends x=2", "S3 crashes"})
+        EXPECT_EQ(std::ranges::count_if(arrowsOfStep(step), &scene::FigureArrow::isLost), 2) << step;
+}
+
 TEST_F(MessageScenes, OneLostAnswerOfTwoHoldsUpNothing) {
     actDrops("");
     EXPECT_TRUE(has(texts(), "is dropped."));

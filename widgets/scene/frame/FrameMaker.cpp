@@ -155,17 +155,21 @@ static FigureArrow arrowUnderWay(const raft::InFlight& flight, const raft::Clust
     return {flight, flight.fate != raft::LossReason::none || (receiver && receiver->stopped)};
 }
 
-/// Messages that somebody has dropped one after the other are told in one step.
+static bool isDrop(const raft::Event& event) {
+    return event.action && event.message && event.loss != raft::LossReason::none;
+}
+
+/// Messages that somebody has dropped one after the other are told in one step, and so are those that go down with
+/// their sender.
 static void addEarlierDrops(const raft::Event& last, EventBook& book, std::vector<FigureArrow>& arrows) {
     constexpr raft::Time kSoon = 20'000;
-    const auto isDrop = [](const raft::Event& each) {
-        return each.action && each.message && each.loss != raft::LossReason::none;
-    };
-    for (raft::EventIndex back = 1; isDrop(last) && back <= std::min(last.record.index, kFarthest); ++back) {
+    const bool isCrash = (last.record.marks & raft::mark::kStop) != 0;
+    for (raft::EventIndex back = 1; (isDrop(last) || isCrash) && back <= std::min(last.record.index, kFarthest);
+         ++back) {
         const raft::Event& earlier = book.at(last.record.index - back).event;
-        if (last.record.time - earlier.record.time >= kSoon)
+        if (last.record.time - earlier.record.time >= (isCrash ? 1 : kSoon))
             return;
-        if (isDrop(earlier))
+        if (isDrop(earlier) && (!isCrash || earlier.message->message->from == last.record.server))
             arrows.push_back({*earlier.message, true});
     }
 }
@@ -215,6 +219,19 @@ static void addEarlierVotes(const raft::Message& last, const raft::Cluster& clus
         if (reply && reply->message->kind() == last.kind() && reply->message->term == last.term &&
             (!reply->message->isDenial() || (reply->message->to == last.to && !hasRival)))
             arrows.push_back({*reply});
+    }
+}
+
+/// The votes for a candidate that has crashed are told in one step. They take the place of its request.
+static void addVotesForStopped(const raft::Event& last, const raft::Cluster& cluster,
+                               std::vector<FigureArrow>& arrows) {
+    const raft::Host* candidate = cluster.findHost(last.message->message->from);
+    if (!last.reason(raft::Reason::voteGranted) || !candidate || !candidate->stopped)
+        return;
+    arrows.clear();
+    for (const raft::InFlight& flight : cluster.inFlight()) {
+        if (flight.message->kind() == raft::MessageKind::requestVoteReply && flight.message->to == candidate->id())
+            arrows.push_back({flight, true});
     }
 }
 
@@ -318,6 +335,7 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
             (last.record.server == message.from || arrowUnderWay(flight, cluster).isLost))
             arrows.push_back(arrowUnderWay(flight, cluster));
     }
+    addEarlierDrops(last, book_, arrows);
     if (isFault)
         dropCrossesOnOtherArrows(arrows);
     if (isRoutine || !last.message)
@@ -330,8 +348,8 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
         return arrows;
     }
     arrows.push_back({*last.message, last.loss != raft::LossReason::none});
-    addEarlierDrops(last, book_, arrows);
     addEarlierDeletions(last, history, book_, arrows);
+    addVotesForStopped(last, cluster, arrows);
     // A refusal or a lost answer is the news, and would lie on the same line as its request.
     for (const raft::InFlight& answer : last.sent) {
         const bool isLost = answer.message->isReply() && answer.fate != raft::LossReason::none;
@@ -359,6 +377,16 @@ static bool arrivesLater(const raft::InFlight& flight, raft::EventIndex now, con
     return false;
 }
 
+/// An arrow would say that a message arrives, although somebody drops it before the clock moves on.
+static void crossOutDropped(std::vector<FigureArrow>& arrows, const raft::Cluster& cluster,
+                            const raft::BranchHistory& history, EventBook& book) {
+    for (raft::EventIndex event = cluster.eventCount(); event < history.known() && history.actionAt(event); ++event) {
+        const raft::Event& next = book.at(event).event;
+        for (FigureArrow& each : arrows)
+            each.isLost = each.isLost || (isDrop(next) && next.message->id == each.message.id);
+    }
+}
+
 void FrameMaker::addArrows(Frame& frame, Arrows which) const {
     std::vector<FigureArrow> wanted;
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
@@ -379,6 +407,8 @@ void FrameMaker::addArrows(Frame& frame, Arrows which) const {
         return which == Arrows::ofLastEvent && each.isLost &&
                arrivesLater(each.message, frame.cluster.eventCount(), timeline_.history());
     });
+    if (which == Arrows::ofLastEvent)
+        crossOutDropped(wanted, frame.cluster, timeline_.history(), book_);
     std::set<std::pair<raft::ServerId, raft::ServerId>> ways;
     std::erase_if(wanted, [&ways](const FigureArrow& each) {
         return !ways.emplace(each.message.message->from, each.message.message->to).second;

@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/Event.h"
 
+#include <optional>
 #include <vector>
 
 /// What the stage shows of messages.
@@ -22,6 +23,12 @@ enum class MessageShape : std::uint8_t {
     denied,
     undecided,
 };
+
+/// Whether a cut or blocked link loses this message at the moment in which it is sent.
+inline bool isLostAtOnce(const raft::InFlight& flight) {
+    return flight.due == flight.since &&
+           (flight.fate == raft::LossReason::cut || flight.fate == raft::LossReason::blocked);
+}
 
 /// A message in flight.
 struct MessageFact {
@@ -43,6 +50,8 @@ struct MessageFact {
     bool isVote = false;
     /// In a figure, whether its arrow ends in a cross.
     bool isLost = false;
+    /// In a video, how far it has come towards the broken link that loses it in no time, from 0 to 1.
+    std::optional<double> towardsLoss{};
 
     bool isReply() const { return shape >= MessageShape::granted; }
 

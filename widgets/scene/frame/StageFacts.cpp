@@ -124,7 +124,11 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     if (fact.votedFor != 0)
         fact.votedForName = frame.cluster.nameOf(fact.votedFor);
     const raft::Host* chosen = frame.cluster.findHost(fact.votedFor);
-    const bool isUndecided = chosen && chosen->server.state().role == raft::Role::candidate && state.leader == 0;
+    // A vote for a candidate that has crashed is spent all the same.
+    const bool isUndecided =
+        chosen && state.leader == 0 &&
+        (chosen->server.state().role == raft::Role::candidate ||
+         (frame.options.isRecording && chosen->stopped && state.persistent.log.lastTerm() < fact.term));
     // That vote is why a late candidate gets none. After a restart, it must not seem lost until such a one asks.
     const auto mayAskForVote = [&state](const raft::Host& each) {
         const raft::ServerState& other = each.server.state();
@@ -179,10 +183,13 @@ void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
                (!frame.options.hideHeartbeats || !isBeat(*flight.message));
     };
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
+        if (!isShown(flight))
+            continue;
+        MessageFact& fact = facts.messages.emplace_back(messageFact(flight, time));
         // In a recording, nobody can ask why a blocked message does not arrive.
-        if (isShown(flight))
-            facts.messages.emplace_back(messageFact(flight, time)).isLost =
-                frame.options.isRecording && flight.fate == raft::LossReason::blocked;
+        fact.isLost = frame.options.isRecording && flight.fate == raft::LossReason::blocked;
+        if (frame.towardsLoss > 0 && isLostAtOnce(flight))
+            fact.towardsLoss = frame.towardsLoss;
     }
     for (const raft::Host& host : frame.cluster.hosts()) {
         std::uint32_t place = 0;
@@ -385,7 +392,12 @@ void readJoint(const Frame& frame, StageFacts& facts) {
     if (state.role == raft::Role::leader) {
         joint.counted = Counted::entry;
         // Beside the news of a commit, the count of the next entry would be taken for the one that was enough.
-        joint.index = frame.committer == state.id ? state.commitIndex : entryInProgress(state);
+        // The entry that adds a learner was committed before the joint configuration began.
+        const raft::Log& log = state.persistent.log;
+        const bool isOfLearner = state.commitIndex < state.configurationIndex && log.has(state.commitIndex) &&
+                                 log.at(state.commitIndex).configuration();
+        const bool hasCommitted = frame.committer == state.id && !isOfLearner;
+        joint.index = hasCommitted ? state.commitIndex : entryInProgress(state);
     } else if (state.role != raft::Role::follower) {
         joint.counted = Counted::votes;
     }

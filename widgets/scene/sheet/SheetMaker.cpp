@@ -129,6 +129,7 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     frame_->selected = state.selected;
     frame_->isStepping = look.slide ? state.isStill : !state.isPlaying && !state.isStill;
     frame_->hidesFuture = state.hidesFuture;
+    frame_->towardsLoss = state.towardsLoss;
     facts_.reset();
     said_ = said;
     state_ = state;
@@ -184,6 +185,8 @@ void SheetMaker::leaveOut(Frame& frame) const {
     if (const raft::Bookmark* last = timeline_.tree().bookmarkAt(timeline_.moment());
         frame.options.isOfStory && last && last->events < events)
         frame.captioned = {};
+    // A story shows the votes that matter. Those of an earlier election would seem to deny the author's words.
+    frame.captioned.votes = frame.captioned.votes && !frame.options.isOfStory;
     if (state_.isSettled)
         frame.losses.clear();
     if (state_.isStill || state_.isSettled)

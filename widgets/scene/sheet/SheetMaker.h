@@ -83,6 +83,8 @@ struct SheetState {
     bool hidesMessages = false;
     /// The messages that a key beside the stage explains; null for none. Must outlive the call.
     const std::vector<MessageFact>* key = nullptr;
+    /// See `MessageFact::towardsLoss`.
+    double towardsLoss = 0;
 };
 
 /// Reads a run for all parts of a sheet.

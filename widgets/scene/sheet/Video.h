@@ -46,6 +46,8 @@ struct VideoFrame {
     bool isSilent = false;
     /// The number of the other branch that it shows, from 1; 0 for the video's first.
     std::size_t ending = 0;
+    /// See `MessageFact::towardsLoss`.
+    double towardsLoss = 0;
 
     friend bool operator==(const VideoFrame&, const VideoFrame&) = default;
 };

@@ -53,9 +53,16 @@ void FrameWriter::addSamples() {
 
 void FrameWriter::addFrame(double speed) {
     const raft::Moment now = timeline_.moment();
-    if (script_.frames.empty() || script_.frames.back().events != now.events)
+    const bool isNew = script_.frames.empty() || script_.frames.back().events != now.events;
+    if (isNew)
         addSamples();
+    const double before = isNew ? 0 : script_.frames.back().towardsLoss;
     script_.frames.push_back({now.events, now.time, speed, script_.texts.size()});
+    // The clock stands still, but a message that does so too would not look lost.
+    constexpr double kSecondsToLoss = 0.8;
+    const auto& flights = timeline_.present().inFlight();
+    if (std::any_of(flights.begin(), flights.end(), isLostAtOnce))
+        script_.frames.back().towardsLoss = std::min(1.0, before + 1 / (kSecondsToLoss * rate_));
 }
 
 /// Lost messages fade out while the moment is shown.

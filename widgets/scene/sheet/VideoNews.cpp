@@ -85,7 +85,8 @@ public:
         if (isAction)
             seen_.clear();
         // Each attempt of a candidate is seen to fail.
-        if (isOfSteps_ && (record.marks & raft::mark::kElection) != 0)
+        const bool beginsPreVote = record.kind == raft::EventKind::timeout && hasChanged;
+        if (isOfSteps_ && ((record.marks & raft::mark::kElection) != 0 || beginsPreVote))
             std::erase_if(seen_, [&record](const auto& each) { return std::get<1>(each) == record.server; });
         // An event that changes nothing is worth showing once: a lost or refused message, a late duplicate.
         const bool isInteresting = (record.marks & raft::mark::kInteresting) != 0;

@@ -203,13 +203,16 @@ std::vector<DrawnMessage> placeOnArrows(const std::vector<DrawnArrow>& arrows, c
             ++original->count;
             continue;
         }
-        for (const double part : {0.5, 0.43, 0.57, 0.36, 0.64, 0.29, 0.71, 0.22, 0.78}) {
-            if (const DrawnMessage glyph = glyphOnArrow(arrow, part * lengthOfArrow(arrow.line), layout);
-                isFree(glyph)) {
-                placed.push_back(glyph);
-                break;
-            }
+        std::vector<DrawnMessage> tries;
+        for (const double part : {0.5, 0.43, 0.57, 0.36, 0.64, 0.29, 0.71, 0.22, 0.78})
+            tries.push_back(glyphOnArrow(arrow, part * lengthOfArrow(arrow.line), layout));
+        // A lane that ends at the partition next to its sender has no upright part to speak of.
+        if (layout.rows && arrow.fact->isLost) {
+            DrawnMessage& atCorner = tries.emplace_back(glyphOnArrow(arrow, lengthOfArrow(arrow.line), layout));
+            atCorner.pose.center.y = arrow.line.front().y;
         }
+        if (const auto free = std::find_if(tries.begin(), tries.end(), isFree); free != tries.end())
+            placed.push_back(*free);
     }
     return placed;
 }
@@ -235,6 +238,13 @@ Point placeBeforeLoss(const DrawnMessage& drawn, const StageFacts& facts, const 
     const ArrowLine whole = lineOfArrow(*drawn.fact, facts, layout);
     const double lost = lengthUntilLost(whole, *drawn.fact, facts, layout);
     return beginningOf(whole, std::max(lost / 2, lost - drawn.reach - 1.5 * arrowHeadOf(layout))).back();
+}
+
+Point nearerToLoss(const DrawnMessage& drawn, const StageFacts& facts, const StageLayout& layout) {
+    const Point start = drawn.pose.center;
+    const Point loss = placeOfLoss(*drawn.fact, facts, layout);
+    const double way = std::max(0.0, distance(start, loss) - drawn.reach - arrowHeadOf(layout));
+    return start + unit(loss - start) * (way * drawn.fact->towardsLoss.value_or(0));
 }
 
 bool isWayBroken(const MessageFact& message, const StageFacts& facts) {

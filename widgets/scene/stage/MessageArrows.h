@@ -33,6 +33,8 @@ void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const Sta
 Point placeOfLoss(const MessageFact& message, const StageFacts& facts, const StageLayout& layout);
 /// The last place on its way at which it does not cover that cross.
 Point placeBeforeLoss(const DrawnMessage& drawn, const StageFacts& facts, const StageLayout& layout);
+/// In the ring, where a message is on its way to the broken link that loses it at once.
+Point nearerToLoss(const DrawnMessage& drawn, const StageFacts& facts, const StageLayout& layout);
 
 /// Whether a partition or a cut lies in the way of a message.
 bool isWayBroken(const MessageFact& message, const StageFacts& facts);

@@ -378,6 +378,8 @@ private:
             const bool travels = isVideo && !drawn.fact->isClients && drawn.fact->queued == 0;
             if (travels && layout_.rows && drawn.count == 1 && (drawn.fact->isLost || isWayBroken(*drawn.fact, facts_)))
                 pose.center = placeBeforeLoss(drawn, facts_, layout_);
+            else if (travels && !layout_.rows && drawn.count == 1 && drawn.fact->towardsLoss)
+                pose.center = nearerToLoss(drawn, facts_, layout_);
             drawMessage(sketch, *drawn.fact, pose);
             if (travels && !layout_.rows &&
                 (drawn.fact->isLost || frame_.cluster.network().isCut(drawn.fact->from, drawn.fact->to)))
