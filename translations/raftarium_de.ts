@@ -29416,10 +29416,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hat aufgeholt: Er hat %2 bekommen.</translation>
     </message>
     <message>
-        <source>%1 gave up %2.</source>
-        <translation>%1 hat %2 aufgegeben.</translation>
-    </message>
-    <message>
         <source>%1 refuses the change.</source>
         <translation>%1 lehnt die Änderung ab.</translation>
     </message>
@@ -30979,10 +30975,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 bekommt keine Stimme von %2, weil das Log von %1 weniger aktuell ist.</translation>
     </message>
     <message>
-        <source>They gave up %1.</source>
-        <translation>Sie haben %1 aufgegeben.</translation>
-    </message>
-    <message>
         <source>%1 is removed.</source>
         <translation>%1 ist entfernt.</translation>
     </message>
@@ -31655,11 +31647,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hat keine Mehrheit.</translation>
     </message>
     <message>
-        <source>Changing the members under faults: %1</source>
-        <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
-        <translation>Mitglieder ändern bei Störungen: %1</translation>
-    </message>
-    <message>
         <source>%1 uses the new voters %2 at once, so a majority is now %3 of %4.</source>
         <translation>%1 rechnet sofort mit den neuen Wählern %2, also sind jetzt %3 von %4 eine Mehrheit.</translation>
     </message>
@@ -31906,10 +31893,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%2 hat nicht innerhalb von %3 ms übernommen, also gibt %1 die Übergabe auf und bleibt Leader.</translation>
     </message>
     <message>
-        <source>%1 is refused by %3 because term %2 has begun, and steps down.</source>
-        <translation>%1 wird von %3 abgewiesen, weil Term %2 begonnen hat, und tritt zurück.</translation>
-    </message>
-    <message>
         <source>Only now does %1 get the request to take over, and so it asks for votes in term %2.</source>
         <translation>Erst jetzt erhält %1 die Aufforderung zu übernehmen und bittet deshalb in Term %2 um Stimmen.</translation>
     </message>
@@ -31988,6 +31971,58 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>With PreVote, a server that returns does not disturb the leader</source>
         <translation>Mit PreVote stört ein zurückkehrender Server den Leader nicht</translation>
+    </message>
+    <message>
+        <source>They have deleted the conflicting %1.</source>
+        <translation>Sie haben %1 wegen des Konflikts gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 has deleted the conflicting %2.</source>
+        <translation>%1 hat %2 wegen des Konflikts gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 still votes for %2, but a stopped server counts no votes.</source>
+        <translation>%1 stimmt noch für %2, aber ein gestoppter Server zählt keine Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 still vote for %2, but a stopped server counts no votes.</source>
+        <translation>%1 stimmen noch für %2, aber ein gestoppter Server zählt keine Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 hears from the leader %2, and follows it without causing an election.</source>
+        <translation>%1 hört vom Leader %2 und folgt ihm, ohne eine Wahl auszulösen.</translation>
+    </message>
+    <message>
+        <source>%1 learns of term %2 from an answer of %3, and steps down.</source>
+        <translation>%1 erfährt aus einer Antwort von %3 von Term %2 und tritt zurück.</translation>
+    </message>
+    <message>
+        <source>After term %3 without a winner, %1 times out, and wins term %2.</source>
+        <translation>Nach Term %3 ohne Sieger läuft der Timer von %1 ab, und %1 gewinnt Term %2.</translation>
+    </message>
+    <message>
+        <source>No majority is left: %1 has only %2 of %3.</source>
+        <translation>Es gibt keine Mehrheit mehr: %1 hat nur %2 von %3.</translation>
+    </message>
+    <message>
+        <source>A change of members changes what a majority is</source>
+        <translation>Mit den Mitgliedern ändert sich die Mehrheit</translation>
+    </message>
+    <message>
+        <source>When faults meet a change of members</source>
+        <translation>Wenn Fehler auf eine Änderung der Mitglieder treffen</translation>
+    </message>
+    <message>
+        <source>CheckQuorum and PreVote: a cut-off leader steps down, and returns quietly</source>
+        <translation>CheckQuorum und PreVote: Ein abgeschnittener Leader tritt zurück und kommt still wieder</translation>
+    </message>
+    <message>
+        <source>CheckQuorum: a leader without a majority steps down</source>
+        <translation>CheckQuorum: Ein Leader ohne Mehrheit tritt zurück</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes, but reaches no majority.</source>
+        <translation>%1 bittet um Stimmen, erreicht aber keine Mehrheit.</translation>
     </message>
 </context>
 </TS>

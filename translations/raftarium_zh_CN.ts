@@ -29384,10 +29384,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 已经追上：它得到了 %2。</translation>
     </message>
     <message>
-        <source>%1 gave up %2.</source>
-        <translation>%1 放弃了 %2。</translation>
-    </message>
-    <message>
         <source>%1 refuses the change.</source>
         <translation>%1 拒绝这次变更。</translation>
     </message>
@@ -30947,10 +30943,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 得不到 %2 的选票，因为 %1 的日志不够新。</translation>
     </message>
     <message>
-        <source>They gave up %1.</source>
-        <translation>它们放弃了 %1。</translation>
-    </message>
-    <message>
         <source>%1 is removed.</source>
         <translation>%1 已被移除。</translation>
     </message>
@@ -31623,11 +31615,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 没有多数派。</translation>
     </message>
     <message>
-        <source>Changing the members under faults: %1</source>
-        <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
-        <translation>故障下的成员变更：%1</translation>
-    </message>
-    <message>
         <source>%1 uses the new voters %2 at once, so a majority is now %3 of %4.</source>
         <translation>%1 立即采用新的投票成员 %2，所以多数派现在是 %4 个中的 %3 个。</translation>
     </message>
@@ -31874,10 +31861,6 @@ Click to go to the event that wrote it.</source>
         <translation>%2 没有在 %3 ms 内接任，所以 %1 放弃转移，继续担任领导者。</translation>
     </message>
     <message>
-        <source>%1 is refused by %3 because term %2 has begun, and steps down.</source>
-        <translation>%1 因任期 %2 已经开始而被 %3 拒绝，于是退位。</translation>
-    </message>
-    <message>
         <source>Only now does %1 get the request to take over, and so it asks for votes in term %2.</source>
         <translation>%1 直到现在才收到接任的要求，于是在任期 %2 请求投票。</translation>
     </message>
@@ -31956,6 +31939,58 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>With PreVote, a server that returns does not disturb the leader</source>
         <translation>有了 PreVote，回归的服务器不会干扰领导者</translation>
+    </message>
+    <message>
+        <source>They have deleted the conflicting %1.</source>
+        <translation>它们删除了冲突的 %1。</translation>
+    </message>
+    <message>
+        <source>%1 has deleted the conflicting %2.</source>
+        <translation>%1 删除了冲突的 %2。</translation>
+    </message>
+    <message>
+        <source>%1 still votes for %2, but a stopped server counts no votes.</source>
+        <translation>%1 仍投票给 %2，但已停止的服务器不会计票。</translation>
+    </message>
+    <message>
+        <source>%1 still vote for %2, but a stopped server counts no votes.</source>
+        <translation>%1 仍投票给 %2，但已停止的服务器不会计票。</translation>
+    </message>
+    <message>
+        <source>%1 hears from the leader %2, and follows it without causing an election.</source>
+        <translation>%1 收到领导者 %2 的消息并跟随它，没有引发选举。</translation>
+    </message>
+    <message>
+        <source>%1 learns of term %2 from an answer of %3, and steps down.</source>
+        <translation>%1 从 %3 的回复中得知任期 %2，于是退位。</translation>
+    </message>
+    <message>
+        <source>After term %3 without a winner, %1 times out, and wins term %2.</source>
+        <translation>任期 %3 无人胜出后，%1 超时并赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>No majority is left: %1 has only %2 of %3.</source>
+        <translation>不再有多数派：%1 只有 %3 台中的 %2 台。</translation>
+    </message>
+    <message>
+        <source>A change of members changes what a majority is</source>
+        <translation>成员变更会改变多数派</translation>
+    </message>
+    <message>
+        <source>When faults meet a change of members</source>
+        <translation>当故障遇上成员变更</translation>
+    </message>
+    <message>
+        <source>CheckQuorum and PreVote: a cut-off leader steps down, and returns quietly</source>
+        <translation>CheckQuorum 与 PreVote：被隔离的领导者退位，并平静地回归</translation>
+    </message>
+    <message>
+        <source>CheckQuorum: a leader without a majority steps down</source>
+        <translation>CheckQuorum：失去多数派的领导者会退位</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes, but reaches no majority.</source>
+        <translation>%1 请求投票，但联系不上多数派。</translation>
     </message>
 </context>
 </TS>

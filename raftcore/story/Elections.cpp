@@ -78,6 +78,23 @@ static void tellCandidateCrash(const Telling& telling, const ServerSet& votes, T
     crash.next.insert(crash.next.begin(), asides.begin(), asides.end());
 }
 
+/// That is what a pre-vote is for. A server that lacks entries has its step when it has caught up.
+static void tellQuietReturn(const Telling& telling) {
+    const ServerId leader = knownLeader(telling.cluster);
+    if (leader != 0 && telling.sender() == leader && telling.state().leader == leader && telling.isSound &&
+        !telling.reason(Reason::entriesAppended) &&
+        telling.state().persistent.log.hash() == telling.cluster.server(leader).persistent.log.hash())
+        telling.tellOfHost(StoryKind::caughtUp, kRejoinsQuietly, {telling.cluster.nameOf(leader)});
+}
+
+/// A request for a vote can outlive its candidate.
+static void tellVoteForStopped(const Telling& telling) {
+    const Host* candidate = telling.cluster.findHost(telling.sender());
+    if (candidate && candidate->stopped && !telling.host->isGuest() && telling.reason(Reason::voteGranted))
+        telling.tellOfHost(StoryKind::detail, kVotesForStopped, {telling.cluster.nameOf(candidate->id())}).isMinor =
+            !telling.cluster.weather().isCalm();
+}
+
 void Elections::observe(const Telling& telling) {
     if (!telling.host || !telling.host->knows(part::kRole))
         return;
@@ -98,6 +115,8 @@ void Elections::observe(const Telling& telling) {
         if (before.role == Role::candidate && role == Role::follower && before.term == now.term &&
             prompted_.contains(state.id) && telling.sender() != 0 && state.leader == telling.sender())
             telling.tellOfHost(StoryKind::detail, kRivalGivesUp, {telling.cluster.nameOf(state.leader)});
+        if (before.role == Role::preCandidate && before.wasCutOff && role == Role::follower)
+            tellQuietReturn(telling);
         if (before.role == Role::leader && telling.host->stopped)
             crashedLeader_ = state.id;
         if (role == Role::leader)
@@ -117,8 +136,10 @@ void Elections::observe(const Telling& telling) {
         if (!isNew && telling.sender() != 0)
             checkDefeat(telling);
     }
-    if (telling.sender() != 0)
-        noteRefusal(telling);
+    if (telling.sender() == 0)
+        return;
+    noteRefusal(telling);
+    tellVoteForStopped(telling);
 }
 
 /// Whether the event's server counts its majority among other voters than those that are committed.
@@ -210,6 +231,7 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
         if (isByHand || hopeless_.intersection(reachOf(telling.cluster, id, request)).empty())
             tellNoMajority(telling, request);
         hopeless_.insert(id);
+        seen(id).wasCutOff = true;
     } else if (isPreVote) {
         if (isByHand || (attempts_ == 0 && !isPreVoteTold_ && !ignored_.contains(id)))
             telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id});
@@ -253,7 +275,7 @@ void Elections::tryAgain(const Telling& telling) {
     }
     Text text(attempts_ > 2 && knowsAttempts_
                   ? QT_TRANSLATE_NOOP("text", "After %4 rounds, nobody has won, and %1 asks for votes in term %2.")
-                  : QT_TRANSLATE_NOOP("text", "Nobody has won term %3, and %1 asks for votes in term %2."),
+                  : kTriesAfterFailure,
               {telling.name(), term, number(term_), number(attempts_)});
     const auto isLate = [this](const InFlight& each) {
         return each.message->term == term_ && each.message->kind() <= MessageKind::requestVoteReply;

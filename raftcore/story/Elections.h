@@ -30,6 +30,8 @@ private:
         ServerSet votes{};
         /// Who has refused its present request because of its log.
         ServerSet ahead{};
+        /// Whether it has asked for votes without reaching a majority.
+        bool wasCutOff = false;
     };
 
     void campaign(const Telling& telling, const Seen& before);

@@ -181,8 +181,8 @@ Steps withLossesOfCrash(const Steps& steps) {
         const bool isDrop =
             last.text.source == kIsDropped || last.text.source == kAreDropped || last.text.source == kAnswersAreDropped;
         // These sentences end with the senders and the receivers.
-        return isDrop && next.text.source == kCrashes &&
-               next.time == last.time && last.text.arguments.end()[-2] == next.text.arguments.front();
+        return isDrop && next.text.source == kCrashes && next.time == last.time &&
+               last.text.arguments.end()[-2] == next.text.arguments.front();
     };
     return mergedRuns(steps, continues, [](StepRun run) {
         StoryStep crash = run.back();

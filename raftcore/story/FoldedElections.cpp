@@ -27,8 +27,8 @@ static void addTimeout(StoryStep& victory, const StoryStep& attempt) {
     if (attempt.text.source == kHearsNoLeader && isRefusedForItsLog(victory) &&
         victory.servers.front() == attempt.servers.front())
         addSentences(text, std::exchange(text, attempt.text));
-    if (attempt.text.source != kHearsNoLeader || victory.kind != StoryKind::leader ||
-        victory.servers.front() != attempt.servers.front())
+    if ((attempt.text.source != kHearsNoLeader && attempt.text.source != kTriesAfterFailure) ||
+        victory.kind != StoryKind::leader || victory.servers.front() != attempt.servers.front())
         return;
     if (text.source == kWinsWithVote)
         text.source = kTimesOutWithVote;
@@ -148,7 +148,9 @@ Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubje
         // A leader that has removed itself steps down with that commit, long before the election.
         const bool hasLeft = first > 1 && result[first - 2].kind == StoryKind::configuration &&
                              result[first - 2].event == result[first - 1].event;
+        // One that hears no majority does so by itself, whatever the others do.
         const bool givesWay = first > 0 && result[first - 1].kind == StoryKind::stepsDown && !hasLeft &&
+                              result[first - 1].text.source != kLosesQuorum &&
                               (result[first - 1].text.arguments.size() < 2 || result[first - 1].event == step.event ||
                                std::none_of(after(result[first - 1].event), after(step.event - 1), isAttempt));
         first -= givesWay ? 1 : 0;

@@ -211,7 +211,7 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     if (repaired.size() > 1)
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
     if (const std::string commands = givenUpByAll(run); repaired.size() > 1 && lost.empty() && !commands.empty())
-        addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They gave up %1."), {commands}});
+        addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They have deleted the conflicting %1."), {commands}});
     if (repaired.size() > 1 && says(run.back().text, kWaitsForNewEntry))
         addSentences(all.text, run.back().text.next.back());
     if (lost.size() == 1)
@@ -251,6 +251,20 @@ Steps withLastMessagesAsOne(const Steps& steps, const Cluster& names, const IsPi
         StoryStep all = unionOf(run, Kind::detail);
         all.text = {kLastMessages, run.back().text.arguments};
         all.text.arguments.front() = serverNames(serversOf(all), names);
+        return all;
+    });
+}
+
+/// The requests of a candidate that has crashed usually reach several servers.
+Steps withVotesForStoppedAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+        const StoryStep& last = run.back();
+        return last.text.source == kVotesForStopped && next.text.source == kVotesForStopped &&
+               next.text.arguments[1] == last.text.arguments[1] && !isPinned(last.event);
+    };
+    return mergedRuns(steps, continues, [&names](StepRun run) {
+        StoryStep all = unionOf(run, Kind::detail);
+        all.text = {kVoteForStopped, {serverNames(serversOf(all), names), run.back().text.arguments[1]}};
         return all;
     });
 }
@@ -310,9 +324,11 @@ void placeFailedElections(Text& victory, bool areTold) {
     if (victory.source == kWinsWithVote || victory.source == kTimesOutWithVote)
         victory.next.insert(victory.next.begin(),
                             {QT_TRANSLATE_NOOP("text", "%1 has voted for it."), {victory.arguments.back()}});
-    victory.source = failures.source == kSplitBefore      ? kWinsAfterSplit
-                     : failures.source == kNoWinnerBefore ? kWinsAfterFailure
-                                                          : kWinsAfterFailures;
+    const bool timesOut = victory.source == kTimesOutWithVote || victory.source == kTimesOutWithVotes;
+    victory.source = failures.source == kSplitBefore       ? kWinsAfterSplit
+                     : failures.source == kNoWinnersBefore ? kWinsAfterFailures
+                     : timesOut                            ? kTimesOutAfterFailure
+                                                           : kWinsAfterFailure;
     victory.arguments.back() = failures.arguments.front();
 }
 
@@ -364,7 +380,8 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
         // The attempts of a candidate without a majority are not counted.
         if (text.source == kWinsAfterFailures && hasSinceLastLeader(StepRun(steps).first(i), Kind::noMajority))
             text.source = kWinsAfterMoreFailures;
-        else if (text.source == kWinsAfterFailure && hasSinceLastLeader(StepRun(steps).first(i), Kind::noMajority))
+        else if ((text.source == kWinsAfterFailure || text.source == kTimesOutAfterFailure) &&
+                 hasSinceLastLeader(StepRun(steps).first(i), Kind::noMajority))
             text.source = kWins;
         if (says(text, kNeedsBothMajorities) && std::exchange(isJointExplained, true))
             std::erase(text.next, Text(kNeedsBothMajorities));
@@ -442,7 +459,7 @@ Steps withOneStepPerEvent(const Steps& steps) {
         if (run.size() == 2 && isChangeRefusal(run.back().text))
             all.kind = Kind::configuration;
         // Behind another command's commit, "It was never committed" would be taken for that command. After a deletion,
-        // "It gave up" is no news.
+        // a second word of it is no news.
         if (run.size() == 2 && ((run.front().kind == Kind::committed && run.back().kind == Kind::lost) ||
                                 (run.front().kind == Kind::overwritten && run.back().kind == Kind::caughtUp))) {
             all.text = run.front().text;
@@ -466,6 +483,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     takeBackFalseDefeats(steps);
     takeBackFalseRescues(steps);
     steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
+    steps = withVotesForStoppedAsOne(steps, end, isPinned);
     foldRoutineEndsOfJoint(steps, isPinned);
     dropFirstCandidacy(steps, isPinned);
     const bool isSubject = isAboutElections(steps);

@@ -20,7 +20,7 @@ inline constexpr const char* kRestarts = QT_TRANSLATE_NOOP("text", "%1 restarts.
 inline constexpr const char* kKeepsMajority =
     QT_TRANSLATE_NOOP("text", "%1 still reaches a majority: %2 of %3 servers.");
 inline constexpr const char* kLacks = QT_TRANSLATE_NOOP("text", "%1 lacks %2.");
-inline constexpr const char* kGaveUp = QT_TRANSLATE_NOOP("text", "%1 gave up %2.");
+inline constexpr const char* kGaveUp = QT_TRANSLATE_NOOP("text", "%1 has deleted the conflicting %2.");
 inline constexpr const char* kIsPaused = QT_TRANSLATE_NOOP("text", "%1 is paused.");
 inline constexpr const char* kTimerRunsOut = QT_TRANSLATE_NOOP("text", "The election timer of %1 runs out.");
 inline constexpr const char* kIsDropped = QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is dropped.");
@@ -94,6 +94,12 @@ inline constexpr const char* kWasCandidate =
     QT_TRANSLATE_NOOP("text", "%1 was a candidate, with %2 of the %3 votes that it needed.");
 inline constexpr const char* kRivalGivesUp =
     QT_TRANSLATE_NOOP("text", "%1 hears from the winner %2, and becomes a follower.");
+inline constexpr const char* kVotesForStopped =
+    QT_TRANSLATE_NOOP("text", "%1 still votes for %2, but a stopped server counts no votes.");
+inline constexpr const char* kVoteForStopped =
+    QT_TRANSLATE_NOOP("text", "%1 still vote for %2, but a stopped server counts no votes.");
+inline constexpr const char* kRejoinsQuietly =
+    QT_TRANSLATE_NOOP("text", "%1 hears from the leader %2, and follows it without causing an election.");
 inline constexpr const char* kRefusesWithoutLeader = QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses.");
 inline constexpr const char* kLearnsCommits =
     QT_TRANSLATE_NOOP("text", "%1 hears from %2 how much is committed, and applies %3 again.");
@@ -108,7 +114,7 @@ inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears 
 inline constexpr const char* kHearsOfTermFrom =
     QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from %3, and steps down.");
 inline constexpr const char* kIsRefusedForTerm =
-    QT_TRANSLATE_NOOP("text", "%1 is refused by %3 because term %2 has begun, and steps down.");
+    QT_TRANSLATE_NOOP("text", "%1 learns of term %2 from an answer of %3, and steps down.");
 inline constexpr const char* kTakesOverLate =
     QT_TRANSLATE_NOOP("text", "Only now does %1 get the request to take over, and so it asks for votes in term %2.");
 inline constexpr const char* kSameLogs = QT_TRANSLATE_NOOP("text", "All servers have the same log.");
@@ -130,6 +136,8 @@ inline constexpr const char* kRemembersVote =
     QT_TRANSLATE_NOOP("text", "Its disk has kept that vote through the crash.");
 inline constexpr const char* kEndsInOlderTerm =
     QT_TRANSLATE_NOOP("text", "The last term matters more than the length, and its log ends in term %1, not %2.");
+inline constexpr const char* kTriesAfterFailure =
+    QT_TRANSLATE_NOOP("text", "Nobody has won term %3, and %1 asks for votes in term %2.");
 inline constexpr const char* kSplitBefore = QT_TRANSLATE_NOOP("text", "The votes of term %1 had split.");
 inline constexpr const char* kWinsAfterSplit = QT_TRANSLATE_NOOP("text", "After a split vote, %1 wins term %2.");
 inline constexpr const char* kNoWinnerBefore = QT_TRANSLATE_NOOP("text", "Term %1 had no winner.");
@@ -177,6 +185,8 @@ inline constexpr const char* kWinsAfterFailures =
     QT_TRANSLATE_NOOP("text", "After %3 terms without a winner, %1 wins term %2.");
 inline constexpr const char* kWinsAfterMoreFailures =
     QT_TRANSLATE_NOOP("text", "After more terms without a winner, %1 wins term %2.");
+inline constexpr const char* kTimesOutAfterFailure =
+    QT_TRANSLATE_NOOP("text", "After term %3 without a winner, %1 times out, and wins term %2.");
 inline constexpr const char* kTimesOutWithVote =
     QT_TRANSLATE_NOOP("text", "%1 times out, and wins term %2 with the vote of %3.");
 inline constexpr const char* kTimesOutWithVotes =
@@ -196,6 +206,10 @@ inline bool tellsWhoDeposes(const Text& sentence) {
 
 inline bool tellsLastMessage(const Text& sentence) {
     return sentence.source == kLastMessage || sentence.source == kLastMessages;
+}
+
+inline bool tellsVotesForStopped(const Text& sentence) {
+    return sentence.source == kVotesForStopped || sentence.source == kVoteForStopped;
 }
 
 inline bool namesOldLeaders(const Text& sentence) {

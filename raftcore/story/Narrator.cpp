@@ -193,7 +193,7 @@ static Text termAtHealingText(const Cluster& cluster) {
     const auto termOf = [&cluster](ServerId id) { return cluster.server(id).persistent.currentTerm; };
     const ServerId ahead = furthestAhead(cluster, leader, MessageKind::appendEntries);
     for (const ServerId id : ahead == leader ? reachOf(cluster, leader, MessageKind::appendEntries) : ServerSet()) {
-        if (cluster.server(id).role == Role::preCandidate && termOf(id) == termOf(leader))
+        if (cluster.server(id).role == Role::preCandidate)
             return {kIsStillInTerm, {cluster.nameOf(id), number(termOf(id)), cluster.nameOf(leader)}};
     }
     if (ahead == leader)

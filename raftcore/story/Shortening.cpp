@@ -72,7 +72,7 @@ static int importanceOf(const StoryStep& step) {
         return importanceOf(Kind::read);
     // That is the reason for whoever wins next.
     if (isRefusedForItsLog(step) || step.text.source == kVotesSplit || step.kind == Kind::stepsDown ||
-        step.text.source == kChangeCommitted)
+        step.text.source == kRejoinsQuietly || step.text.source == kChangeCommitted)
         return importanceOf(Kind::leader);
     // It is told only if the leader has to go back more than once, and somebody has arranged for that.
     if (step.kind == Kind::repair)

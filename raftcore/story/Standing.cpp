@@ -190,6 +190,14 @@ Text changeOfMajority(const Cluster& before, const Cluster& after) {
         return {};
     const bool hadOne = earlier == Prospect::leaderHasMajority || explaining::mayElect(before);
     const bool hasOne = now == Prospect::leaderHasMajority || explaining::mayElect(after);
+    if (hadOne && !hasOne && now == Prospect::leaderLacksMajority &&
+        after.server(after.leader()).configuration.outgoing.empty()) {
+        const ServerSet& voters = after.server(after.leader()).configuration.voters;
+        return {QT_TRANSLATE_NOOP("text", "No majority is left: %1 has only %2 of %3."),
+                {after.nameOf(after.leader()),
+                 number(reachOf(after, after.leader(), MessageKind::appendEntries).intersection(voters).size()),
+                 number(voters.size())}};
+    }
     if (hadOne != hasOne)
         return hasOne ? QT_TRANSLATE_NOOP("text", "A majority is back.")
                       : QT_TRANSLATE_NOOP("text", "No majority is left.");

@@ -13,6 +13,10 @@ namespace raft {
 namespace {
 using namespace story;
 using Kind = StoryKind;
+
+constexpr const char* kCatchesUpInShort = QT_TRANSLATE_NOOP("text", "%1 catches up.");
+constexpr const char* kWaitsInShort =
+    QT_TRANSLATE_NOOP("text", "%1 is from an earlier term, so its commit waits for a new entry.");
 } // namespace
 
 bool isRefusedForItsLog(const StoryStep& step) { return step.kind == Kind::noWinner && !step.commands.empty(); }
@@ -25,7 +29,7 @@ bool isVictory(const Text& text) {
 bool leavesNoTrace(const StoryStep& step) {
     return step.kind == Kind::detail && step.text.source != kEndsJoint && step.text.source != kAsksThoughRemoved &&
            !tellsLastMessage(step.text) && !says(step.text, kRemembersVote) && step.text.source != kRivalGivesUp &&
-           step.text.source != kTransferTimesOut;
+           step.text.source != kTransferTimesOut && !tellsVotesForStopped(step.text);
 }
 
 Keeping keepingOf(const StoryStep& step) {
@@ -44,6 +48,8 @@ Keeping keepingOf(const StoryStep& step) {
 static void shortenVictory(Text& text) {
     if (isVictory(text))
         text.source = kWins;
+    else if (text.source == kTimesOutAfterFailure)
+        text.source = kWinsAfterFailure;
 }
 
 Text firstSentenceOf(Text text) {
@@ -86,6 +92,8 @@ static Text withoutTimeout(const StoryStep& step) {
     for (Text& each : sentences) {
         if (each.source == kTimesOutWithVote || each.source == kTimesOutWithVotes)
             each.source = each.source == kTimesOutWithVote ? kWinsWithVote : kWinsWithVotes;
+        else if (each.source == kTimesOutAfterFailure)
+            each.source = kWinsAfterFailure;
         if (each.source != kTimerRunsOut && each.source != kTimerRunsOutEarly && each.source != kHearsNoLeader)
             addSentences(text, std::move(each));
     }
@@ -146,6 +154,11 @@ static Text shortRefusalOf(const StoryStep& step) {
 
 Text shortestTextOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
+    if (text.source == kHasCaughtUp && says(step.text, kWaitsForNewEntry)) {
+        text.source = kCatchesUpInShort;
+        addSentences(text, {kWaitsInShort, step.text.next.back().arguments});
+        return text;
+    }
     // A leader that has removed itself steps down with the commit.
     if (step.kind == Kind::lost || says(step.text, kCountsAtOnce) || says(step.text, kAppendsDuplicate) ||
         says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) || text.source == kAsksThroughLog ||
@@ -158,7 +171,7 @@ Text shortestTextOf(const StoryStep& step) {
     if (step.kind == Kind::committed && text.source == kSent)
         return step.text.next.front();
     if (step.kind == Kind::committed || text.source == kHeldUnheard || text.source == kRivalGivesUp ||
-        text.source == kTakesOverLate || text.source == kTransferTimesOut)
+        text.source == kTakesOverLate || text.source == kTransferTimesOut || tellsVotesForStopped(text))
         return text;
     if (isRefusedForItsLog(step))
         return shortRefusalOf(step);
@@ -166,8 +179,7 @@ Text shortestTextOf(const StoryStep& step) {
         return {QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration of the old and the new voters."),
                 text.arguments};
     if (text.source == kOfEarlierTerm)
-        return {QT_TRANSLATE_NOOP("text", "%1 is from an earlier term, so its commit waits for a new entry."),
-                {commandNames(step.commands, Place::atBeginning)}};
+        return {kWaitsInShort, {commandNames(step.commands, Place::atBeginning)}};
     if (text.source == kEndsJoint)
         return says(step.text, kLeadsWithoutVote)
                    ? step.text
@@ -264,7 +276,7 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         return firstSentenceOf(step.text);
     // The commit names the same commands.
     if (step.text.source == kHasCaughtUp && next.kind == Kind::committed && next.commands == step.commands)
-        return {QT_TRANSLATE_NOOP("text", "%1 catches up."), step.text.arguments};
+        return {kCatchesUpInShort, step.text.arguments};
     // Nothing else says what that entry is.
     if (says(step.text, kNeedsBothMajorities))
         return briefTextOf(step);

@@ -266,11 +266,11 @@ static Text titleOfMembers(const Search& run, const std::vector<Action>& actions
         return QT_TRANSLATE_NOOP("text", "A change of members can be undone until it is committed");
     if (run.says(story::kIsToBeLearner) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A voter becomes a learner, and no longer counts");
+    if (const auto change = run.saying(story::kChangeCommitted); run.follows(change, StoryKind::stuck) && changes == 1)
+        return QT_TRANSLATE_NOOP("text", "A change of members changes what a majority is");
     if (run.has(StoryKind::configuration) || run.says(story::kIsToJoin))
-        //: Before a list such as "a partition and 2 crashes"
-        return faults > 1
-                   ? Text(QT_TRANSLATE_NOOP("text", "Changing the members under faults: %1"), {faultsIn(actions)})
-                   : Text(QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster"));
+        return faults > 1 ? QT_TRANSLATE_NOOP("text", "When faults meet a change of members")
+                          : QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster");
     if (run.says(story::kJoinsAsLearner) || run.says(story::kJoinAsLearners) ||
         (run.has(StoryKind::stuck) && run.mentions(story::kLearnerDoesNotCount)))
         return QT_TRANSLATE_NOOP("text", "A learner gets the log, but does not count");
@@ -313,6 +313,11 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
     if (run.says(story::kTransfers))
         return faults > (run.says(story::kCrashes) || givesUpTransfer(run) ? 1 : 0) ? titleOfFaults(actions)
                                                                                     : titleOfTransfer(run);
+    if (run.says(story::kLosesQuorum) && titleOfComparison(actions).empty())
+        return run.says(story::kRejoinsQuietly)
+                   ? QT_TRANSLATE_NOOP("text",
+                                       "CheckQuorum and PreVote: a cut-off leader steps down, and returns quietly")
+                   : QT_TRANSLATE_NOOP("text", "CheckQuorum: a leader without a majority steps down");
     if (run.mentions(story::kWasCandidate) && !run.has(StoryKind::noMajority) && !run.has(StoryKind::lost))
         return QT_TRANSLATE_NOOP("text", "A candidate crashes during its election");
     if (run.mentions(story::kFirstByClock))

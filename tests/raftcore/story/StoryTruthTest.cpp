@@ -271,8 +271,9 @@ TEST(StoryTruth, HoldsInRunsWithFaultsOfEveryKind) {
         readRandomRun(seed, {}, "");
         readRandomRun(tests::Weather::kFirstNewSeed + seed, {}, "");
     }
-    for (const char* claim : {"lost", "caughtUp", "cannot commit that", "cannot commit.", "cannot win",
-                              "nobody can be elected", "configuration", "since the leader has nothing else", "cannot commit yet"})
+    for (const char* claim :
+         {"lost", "caughtUp", "cannot commit that", "cannot commit.", "cannot win", "nobody can be elected",
+          "configuration", "since the leader has nothing else", "cannot commit yet"})
         EXPECT_GT(StoryReader::tried[claim], 0) << claim;
 }
 

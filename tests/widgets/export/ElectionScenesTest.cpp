@@ -41,7 +41,41 @@ TEST_F(ElectionScenes, ACandidateThatCrashesSaysWhichVotesComeTooLate) {
            {"event": 106, "time": 858717, "do": "submit", "server": "leader", "command": "set room 202"})",
         136, 5);
     EXPECT_TRUE(has(texts(), "with 2 of the 3 votes that it needed. The votes of S4 and S5 come too late."));
-    EXPECT_TRUE(has(texts(), "After term 2 without a winner, S4 wins term 3."));
+    EXPECT_TRUE(has(texts(), "After term 2 without a winner, S4 times out, and wins term 3."));
+}
+
+TEST_F(ElectionScenes, VotesForACandidateThatHasCrashedAreToldAndDrawn) {
+    act(R"({"event": 36, "time": 336380, "do": "stop", "server": 3},
+           {"event": 46, "time": 497027, "do": "stop", "server": 4},
+           {"event": 100, "time": 973339, "do": "submit", "server": "leader", "command": "set x 1"})",
+        148, 5);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "S1, S2 and S5 still vote for S4")) << raft::listOf(told, "\n");
+    EXPECT_EQ(std::ranges::count_if(arrowsOfStep("still vote"), &scene::FigureArrow::isLost), 3);
+    EXPECT_TRUE(factsAt("still vote").servers.front().showsVote());
+}
+
+TEST_F(ElectionScenes, ACutOffLeaderStepsDownAndReturnsInStepsOfItsOwn) {
+    act(R"({"event": 37, "time": 476240, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 70, "time": 720425, "do": "partition", "groups": [[3]]},
+           {"event": 144, "time": 1516635, "do": "healAll"})",
+        184, 3, R"({"preVote": true, "checkQuorum": true})");
+    EXPECT_TRUE(source_->title().starts_with("CheckQuorum")) << source_->title();
+    EXPECT_EQ(stepWith("steps down").text, "S3 has not heard from a majority for too long, and steps down.");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "follows it without causing an election")) << raft::listOf(told, "\n");
+    EXPECT_FALSE(gif().hidden.contains({stepWith("pre-vote").moment.events - 1, 1}));
+}
+
+TEST_F(ElectionScenes, TheCommitOfALearnerIsNotCountedAsAJointOne) {
+    act(R"({"event": 28, "time": 410300, "do": "stop", "server": 1},
+           {"event": 42, "time": 560944, "do": "setOptions", "jointConsensus": true},
+           {"event": 43, "time": 560944, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "learners": [], "method": "joint"},
+           {"event": 126, "time": 1076408, "do": "stop", "server": 4},
+           {"event": 138, "time": 1186009, "do": "submit", "server": "leader", "command": "set x 1"})",
+        190);
+    EXPECT_EQ(factsAt("begins a joint").joint.value().index, 2U);
+    EXPECT_EQ(source_->title(), "A change of members changes what a majority is");
 }
 
 TEST_F(ElectionScenes, ARivalThatSomebodyHasStartedIsSaidToGiveUp) {
@@ -53,6 +87,13 @@ TEST_F(ElectionScenes, ARivalThatSomebodyHasStartedIsSaidToGiveUp) {
         113, 5);
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
         EXPECT_TRUE(has(told, "S4 hears from the winner S1, and becomes a follower.")) << raft::listOf(told, "\n");
+}
+
+TEST_F(ElectionScenes, ANarrowFigureNamesCandidatesAndVotes) {
+    act(R"({"at": 50, "do": "timeout", "server": 2}, {"do": "timeout", "server": 5}, )" + write(120, "x=1"), 60, 5);
+    const Texts words = wordsOfFigure();
+    EXPECT_GT(std::ranges::count(words, "candidate"), 1) << raft::listOf(words, "\n");
+    EXPECT_GT(std::ranges::count(words, "voted for S2") + std::ranges::count(words, "voted for S5"), 1);
 }
 
 TEST_F(ElectionScenes, ACandidateIsNamedBeforeItsCrash) {
@@ -98,7 +139,7 @@ TEST_F(ElectionScenes, TwoRedirectsMatterMoreThanTheHandoverBetweenThem) {
     EXPECT_EQ(source_->title(), "Only the leader takes commands");
 }
 
-TEST_F(ElectionScenes, AWordInOneStepDoesNotChangeLaterPictures) {
+TEST_F(ElectionScenes, AWordAboutVotesBringsNoOldVotesIntoAStory) {
     settings_.endsOnOutcome = true;
     act(R"({"at": 300, "do": "stop", "server": 1}, {"do": "bookmark", "caption": "Its vote is gone."}, )" +
             write(400, "x=1"),
@@ -106,7 +147,7 @@ TEST_F(ElectionScenes, AWordInOneStepDoesNotChangeLaterPictures) {
     run_.story.besideCaptions = true;
     open(run_);
     const auto showsVote = [this](const char* words) { return factsAt(words).servers.at(1).isVoteShown; };
-    EXPECT_TRUE(showsVote("Its vote is gone."));
+    EXPECT_FALSE(showsVote("Its vote is gone."));
     EXPECT_FALSE(showsVote("it is committed"));
 }
 

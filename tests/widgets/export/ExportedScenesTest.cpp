@@ -467,7 +467,7 @@ TEST_F(StepsOfExports, ARefusedAppendIsNotSeenUnderTheTextOfAnElection) {
 TEST_F(StepsOfExports, EachServerThatGivesUpAnEntryHasItsArrow) {
     open(staleLeader());
     std::set<raft::ServerId> receivers;
-    for (const scene::FigureArrow& arrow : arrowsOfStep("gave up"))
+    for (const scene::FigureArrow& arrow : arrowsOfStep("deleted the conflicting"))
         receivers.insert(arrow.message.message->to);
     EXPECT_EQ(receivers, (std::set<raft::ServerId>{1, 2}));
 }
@@ -486,7 +486,7 @@ TEST_F(StepsOfExports, AWriteToALeaderThatIsAlreadyReplacedIsToldUntilItIsGivenU
     open(lateAtOldLeader(R"("do": "submit", "command": "set x 3")"));
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
         EXPECT_TRUE(has(told, "A client sends x=3 to S3. S3 can never commit that")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "gave up x=3")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "deleted the conflicting x=3")) << raft::listOf(told, "\n");
     }
 }
 
@@ -600,7 +600,7 @@ TEST_F(StepsOfExports, AnElectionThatIsUnderWayAtACommandIsToldFirst) {
              .value());
     for (const Texts& told : {texts(), textsOfGif()}) {
         EXPECT_TRUE(has(told, "S4 hears from no leader")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "S4 is refused by S2 because term 3 has begun")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S4 learns of term 3 from an answer of S2")) << raft::listOf(told, "\n");
     }
 }
 

@@ -157,8 +157,8 @@ TEST_F(LongerScenes, EntriesWithOneCommandAreToldApartByTheirTerms) {
            {"at": 640, "do": "restart", "server": 2}, {"do": "restart", "server": 1}, {"do": "timeout", "server": 2}, )" +
             write(800, "job=7") + R"(, {"at": 1100, "do": "restart", "server": 3})",
         110);
-    for (const char* words :
-         {"job=7 of term 1 is lost", "It has missed job=7 of term 2.", "It gave up job=7 of term 1."})
+    for (const char* words : {"job=7 of term 1 is lost", "It has missed job=7 of term 2.",
+                              "It has deleted the conflicting job=7 of term 1."})
         EXPECT_TRUE(has(texts(), words)) << raft::listOf(texts(), "\n");
     EXPECT_TRUE(has(wordsOfFigure(), "was 1"));
 }
@@ -177,7 +177,7 @@ TEST_F(LongerScenes, ARemovedServerNeitherCountsNorChangesTheEnd) {
     static_cast<void>(
         source_->picture(stepWith("cannot win").moment, source_->look({960, 540}, {scene::Part::stage}), true));
     EXPECT_FALSE(scene::factsOf(source_->maker().frame()).joint) << "only the removed server is still in that phase";
-    EXPECT_EQ(source_->title(), "Changing the members under faults: 2 crashes");
+    EXPECT_EQ(source_->title(), "When faults meet a change of members");
 }
 
 TEST_F(LongerScenes, AShortVideoShowsTheRepairAndKeepsAFewWordsOfReasons) {
@@ -449,7 +449,7 @@ TEST_F(LongerScenes, AShortVideoKeepsAFailedElectionAndACommitButNoStraggler) {
            {"event": 142, "time": 1094822, "do": "healAll"},
            {"event": 172, "time": 1394663, "do": "submit", "server": "leader", "command": "set lamp on"})",
         186, 4);
-    for (const char* words : {"S1 asks for votes, but cannot win.", "door=shut and lamp=on are committed."})
+    for (const char* words : {"S1 asks for votes, but reaches no majority.", "door=shut and lamp=on are committed."})
         EXPECT_TRUE(has(textsOfGif(), words)) << raft::listOf(textsOfGif(), "\n");
     EXPECT_FALSE(has(texts(), "S2 has caught up"));
     EXPECT_TRUE(has(textsOfGif(), "too few votes in term 4."));
