@@ -123,7 +123,10 @@ void proposeTold(ExportSource& source, const std::vector<scene::ScriptStep>& tol
         if (listed == steps.end() || listed->moment != moment)
             listed = steps.insert(listed, {.moment = moment, .text = {}, .tick = source.tickAt(moment)});
         listed->isProposed = true;
-        if (!listed->isCaption)
+        // An author can edit the caption, and sees which words the video has on the way to it.
+        if (listed->isCaption && listed->isOfStory && !each.text.before.empty())
+            listed->textAfterActions = std::exchange(listed->text, each.text.whole());
+        else if (!listed->isCaption)
             listed->text = each.text.whole();
     }
 }

@@ -102,7 +102,7 @@ TEST_F(StepsOfExports, ACompareAndSetThatFailsIsTold) {
     EXPECT_TRUE(has(texts(), "fails, because lock is “ann” by then."));
 }
 
-TEST_F(StepsOfExports, ARewordedFirstStepStaysWhileItsCommandTravels) {
+TEST_F(StepsOfExports, ARewordedCommitWaitsUntilItIsTrue) {
     raft::Scenario run = raft::readScenario(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3},
             "actions": [{"do": "timeout", "server": 3}, {"at": 100, "do": "submit", "server": 3, "command": "set x 1"}],
             "ends": {"main": 40}})")
@@ -117,7 +117,11 @@ TEST_F(StepsOfExports, ARewordedFirstStepStaysWhileItsCommandTravels) {
     const auto isOnWay = [](const raft::Cluster& then) {
         return then.server(3).persistent.log.has(1) && !then.committed().has(1);
     };
-    EXPECT_EQ(textsWhile(isOnWay), std::set<std::string>{"Mine"});
+    EXPECT_EQ(textsWhile(isOnWay), std::set<std::string>{"A client sends x=1 to S3."});
+    const ExportedSteps listed = stepsOfVideo(*source_, settings_, always).value();
+    const ExportedStep& mine = *std::ranges::find(listed, true, &ExportedStep::isCaption);
+    EXPECT_EQ(mine.text, "A client sends x=1 to S3. Mine");
+    EXPECT_EQ(mine.editableText(), "Mine");
     EXPECT_LT(video.from, commit);
     EXPECT_EQ(std::ranges::count(video.frames, true, &scene::VideoFrame::isSilent), 0);
 }

@@ -205,30 +205,30 @@ private:
             text = step.has(Cut::explanation) ? step.parts.shortest
                    : step.parts.brief.empty() ? text
                                               : step.parts.brief;
-        step.text.before.clear();
+        // An author's words may only be true in the end. Those before them are the program's, and do not stay.
+        std::string before;
         bool isShown = false;
         for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
+            const std::string earlier = step.isReworded ? "" : before;
             if (!each.brief.empty() && step.has(Cut::aside) && !beats_.empty()) {
                 const bool goesOn = beats_.back().text.main == each.brief;
                 beats_.push_back({each.events, {each.brief}, ends_.at(each.events), goesOn});
-                if (!goesOn && !step.isReworded)
-                    step.text.before = raft::sideBySide(step.text.before, each.brief);
+                before = goesOn ? before : raft::sideBySide(before, each.brief);
             } else if (each.isAside && step.has(Cut::aside) && !beats_.empty()) {
                 beats_.back().until = std::min(beats_.back().until, each.events - 1);
-            } else if (step.isReworded && each.text != step.parts.sending && each.text != step.parts.stepDown) {
-                // The author's words may only be true in the end.
-                beats_.push_back({each.events, {each.text}, ends_.at(each.events)});
-                isShown = false;
-            } else if (step.isReworded || each.text == text) {
-                beats_.push_back({each.events, step.text, ends_.at(each.events), std::exchange(isShown, true)});
+            } else if (each.text == text) {
+                beats_.push_back(
+                    {each.events, {text, {}, earlier}, ends_.at(each.events), std::exchange(isShown, true)});
             } else {
-                beats_.push_back({each.events, {each.text, {}, step.text.before}, ends_.at(each.events)});
-                step.text.before = raft::sideBySide(step.text.before, each.text);
+                beats_.push_back({each.events, {each.text, {}, earlier}, ends_.at(each.events)});
+                before = raft::sideBySide(before, each.text);
                 if (text.starts_with(each.text))
                     text.erase(0, text.find_first_not_of(' ', each.text.size()));
             }
         }
-        beats_.push_back({step.events, step.text, ends_.at(step.events), isShown});
+        beats_.push_back(
+            {step.events, {text, step.text.below, step.isReworded ? "" : before}, ends_.at(step.events), isShown});
+        step.text.before = std::move(before);
         told_.push_back(std::move(step));
     }
 
