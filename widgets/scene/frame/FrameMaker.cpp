@@ -377,16 +377,6 @@ static bool arrivesLater(const raft::InFlight& flight, raft::EventIndex now, con
     return false;
 }
 
-/// An arrow would say that a message arrives, although somebody drops it before the clock moves on.
-static void crossOutDropped(std::vector<FigureArrow>& arrows, const raft::Cluster& cluster,
-                            const raft::BranchHistory& history, EventBook& book) {
-    for (raft::EventIndex event = cluster.eventCount(); event < history.known() && history.actionAt(event); ++event) {
-        const raft::Event& next = book.at(event).event;
-        for (FigureArrow& each : arrows)
-            each.isLost = each.isLost || (isDrop(next) && next.message->id == each.message.id);
-    }
-}
-
 void FrameMaker::addArrows(Frame& frame, Arrows which) const {
     std::vector<FigureArrow> wanted;
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
@@ -407,8 +397,6 @@ void FrameMaker::addArrows(Frame& frame, Arrows which) const {
         return which == Arrows::ofLastEvent && each.isLost &&
                arrivesLater(each.message, frame.cluster.eventCount(), timeline_.history());
     });
-    if (which == Arrows::ofLastEvent)
-        crossOutDropped(wanted, frame.cluster, timeline_.history(), book_);
     std::set<std::pair<raft::ServerId, raft::ServerId>> ways;
     std::erase_if(wanted, [&ways](const FigureArrow& each) {
         return !ways.emplace(each.message.message->from, each.message.message->to).second;

@@ -140,7 +140,11 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     const bool isContested = frame.options.isRecording && state.role == raft::Role::follower &&
                              fact.votedFor != host.id() &&
                              std::any_of(frame.cluster.hosts().begin(), frame.cluster.hosts().end(), mayAskForVote);
-    fact.isVoteShown = isUndecided || isContested || frame.victory.winner != 0 || wantedDetails(frame).votes;
+    // Beside a text that names the winner's voters, a vote that is still on its way would seem to be forgotten.
+    const bool isUncounted =
+        frame.options.isOfStory && fact.votedFor == frame.victory.winner && !frame.victory.granted.contains(fact.id);
+    fact.isVoteShown =
+        ((isUndecided || isContested || frame.victory.winner != 0) && !isUncounted) || wantedDetails(frame).votes;
     fact.votes = votesOf(state, frame.victory);
     fact.hasNumberedMarks = !frame.options.presentation;
     fact.hasNumberedWitnesses = fact.hasNumberedMarks && !frame.options.isRecording;

@@ -159,10 +159,13 @@ static std::size_t lineEnd(const TextMeasure& measure, std::string_view text, Fo
             break;
         wordBefore = std::exchange(end, next);
     }
-    // "term 2" and "index 1" stay together.
+    // "term 2", "index 1" and "50 ms" stay together.
     const std::string_view word = near.substr(wordBefore, end - wordBefore);
     if ((word == " term" || word == " index" || word == " Term" || word == " Index") && wordBefore > 0 &&
         near.find_first_of("0123456789", end) == end + 1)
+        return wordBefore;
+    const bool isNumber = word.size() > 1 && word.back() >= '0' && word.back() <= '9';
+    if (isNumber && wordBefore > 0 && near.substr(end).starts_with(" ms"))
         return wordBefore;
     return end > 0 ? end : fittingPart(measure, near.substr(0, raft::nextLineEnd(near, 0)), font, room);
 }

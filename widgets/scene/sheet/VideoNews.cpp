@@ -94,7 +94,8 @@ public:
                              seen_.insert({record.kind, sending.server, record.server}).second;
         if (isAction || hasChanged || isFirst || (record.marks & raft::mark::kAnswer) != 0)
             found_.events.push_back({record.index, sending.time, record.time});
-        else if (isMessage)
+        // A new leader would seem to leave out the servers that have heard of it in some other way.
+        else if (isMessage && (sending.marks & raft::mark::kLeader) == 0)
             found_.repeated.insert(wayOf(record));
     }
 

@@ -174,10 +174,12 @@ private:
         const double right = std::min(geometry_.cellAt(committed, 0).right(), geometry_.cells.right()) - 1;
         if (committed >= geometry_.folded && layout_.clients.empty() && hasLoserUpTo(committed)) {
             //: Above log entries, some of which have a dashed outline
-            const std::string exact = canvas_.words.say(QT_TRANSLATE_NOOP("text", "committed, unless dashed"));
-            // In a figure, nothing stands above the lanes.
-            if (fits(exact, font, right - (facts_.hasArrows ? layout_.area.x : rows_.labels.x)))
-                text = exact;
+            for (const char* exact : {QT_TRANSLATE_NOOP("text", "committed, unless dashed"),
+                                      QT_TRANSLATE_NOOP("text", "committed, except dashed entries")}) {
+                // In a figure, nothing stands above the lanes.
+                if (fits(canvas_.words.say(exact), font, right - (facts_.hasArrows ? layout_.area.x : rows_.labels.x)))
+                    text = canvas_.words.say(exact);
+            }
         }
         const double width = canvas_.measure.width(text, font);
         const double y = geometry_.committedY - 1.4 * font.size;

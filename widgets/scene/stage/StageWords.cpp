@@ -8,6 +8,7 @@
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/ClientGlyph.h"
 #include "widgets/scene/stage/DiscWords.h"
+#include "widgets/scene/stage/LinkGlyph.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageArrows.h"
 #include "widgets/scene/stage/MessageCard.h"
@@ -94,6 +95,8 @@ public:
             for (std::size_t i = 0; i < facts_.sides.size(); ++i)
                 drawSide(i);
         }
+        for (const LinkFact& link : facts_.links)
+            drawLatency(link);
         if (needsEntryKey(frame_))
             drawEntryKey();
         if (const auto open = openMessage(frame_))
@@ -119,6 +122,28 @@ private:
                 return place;
         }
         return std::nullopt;
+    }
+
+    /// Dashes alone could also mean that a link is cut. The words stand beside the way of its messages.
+    void drawLatency(const LinkFact& link) {
+        const raft::Time latency = std::max(link.up.latency, link.down.latency);
+        if (latency == 0 || link.up.cut || link.down.cut || !frame_.options.isRecording)
+            return;
+        const Font font{layout_.sizes.texts.least, Weight::semiBold};
+        const std::string text = canvas_.words.say({QT_TRANSLATE_NOOP("text", "%1 ms"), {raft::milliseconds(latency)}});
+        const Size size{canvas_.measure.width(text, font), font.size};
+        const Route line = linkLine(layout_, link.low, link.high);
+        const Point side = turned(unit(line.to - line.from));
+        const double reach = layout_.sizes.track + 0.6 * layout_.sizes.glyph +
+                             (std::abs(side.x) * size.width + std::abs(side.y) * size.height) / 2;
+        for (const double sign : {1.0, -1.0}) {
+            const Rect place = around(line.at(0.5) + side * (sign * reach), size.width, size.height);
+            if (!layout_.isClear(place, 2) || !isUntaken(place))
+                continue;
+            sketch_.show(linkId(link.low, link.high));
+            sketch_.centeredText(place.center(), text, font, canvas_.theme.ink);
+            return taken_.push_back(place);
+        }
     }
 
     void drawKey() {
@@ -150,6 +175,9 @@ private:
             return;
         taken_.push_back(*place);
         sketch_.show({});
+        // The line of a partition would run through its words.
+        if (!facts_.sides.empty())
+            sketch_.box(place->grown(2), 4, canvas_.theme.stage);
         Point at{place->x, place->y + line / 2};
         for (const auto& [sample, words] : rows) {
             if (sample)
