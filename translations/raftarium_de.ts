@@ -29256,10 +29256,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 sammelt, was kommt, solange seine Platte beschäftigt ist, und schreibt es auf einmal.</translation>
     </message>
     <message>
-        <source>%1 hears that %2 has missed a message, and goes back to one at a time.</source>
-        <translation>%1 erfährt, dass %2 eine Nachricht verpasst hat, und sendet wieder eine nach der anderen.</translation>
-    </message>
-    <message>
         <source>%1 refuses entries from %2, because it lacks those before them.</source>
         <translation>%1 lehnt Einträge von %2 ab, weil ihm die davor fehlen.</translation>
     </message>
@@ -29891,10 +29887,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>in %1 ms</source>
         <translation>in %1 ms</translation>
-    </message>
-    <message>
-        <source>Its disk has its term, vote and log. The rest it must learn again.</source>
-        <translation>Term, Stimme und Log stehen auf seiner Platte. Den Rest muss er neu erfahren.</translation>
     </message>
     <message>
         <source>This is a new run. Your last one is kept in the library.</source>
@@ -31292,10 +31284,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 ist noch in Term %2, also hat %3 keinen Grund zurückzutreten.</translation>
     </message>
     <message>
-        <source>%1 appends the new configuration.</source>
-        <translation>%1 hängt die neue Konfiguration an.</translation>
-    </message>
-    <message>
         <source>A leader removes itself, and then steps down</source>
         <translation>Ein Leader entfernt sich selbst und tritt dann zurück</translation>
     </message>
@@ -32023,6 +32011,30 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 asks for votes, but reaches no majority.</source>
         <translation>%1 bittet um Stimmen, erreicht aber keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>Its disk has kept term, vote and log. It must learn the rest again.</source>
+        <translation>Seine Platte hat Term, Stimme und Log behalten. Den Rest muss er neu erfahren.</translation>
+    </message>
+    <message>
+        <source>%1 hears that %2 has missed a message, and now waits for each answer before it sends more.</source>
+        <translation>%1 erfährt, dass %2 eine Nachricht verpasst hat, und wartet nun jede Antwort ab, bevor er mehr sendet.</translation>
+    </message>
+    <message>
+        <source>%1 are shut down.</source>
+        <translation>%1 werden heruntergefahren.</translation>
+    </message>
+    <message>
+        <source>They are not members, so the cluster does not miss them.</source>
+        <translation>Sie sind keine Mitglieder, also fehlen sie dem Cluster nicht.</translation>
+    </message>
+    <message>
+        <source>With both majorities, %1 appends the new configuration.</source>
+        <translation>Mit beiden Mehrheiten hängt %1 die neue Konfiguration an.</translation>
+    </message>
+    <message>
+        <source>committed, except dashed entries</source>
+        <translation>committet, außer gestrichelte Einträge</translation>
     </message>
 </context>
 </TS>

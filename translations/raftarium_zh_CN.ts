@@ -29224,10 +29224,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 在磁盘忙时把到来的内容攒起来，再一次写入。</translation>
     </message>
     <message>
-        <source>%1 hears that %2 has missed a message, and goes back to one at a time.</source>
-        <translation>%1 得知 %2 错过了一条消息，改回一次只发一条。</translation>
-    </message>
-    <message>
         <source>%1 refuses entries from %2, because it lacks those before them.</source>
         <translation>%1 拒绝 %2 的条目，因为它缺少前面的条目。</translation>
     </message>
@@ -29859,10 +29855,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>in %1 ms</source>
         <translation>%1 ms 后</translation>
-    </message>
-    <message>
-        <source>Its disk has its term, vote and log. The rest it must learn again.</source>
-        <translation>它的磁盘上保存着任期、投票和日志，其余的要重新获知。</translation>
     </message>
     <message>
         <source>This is a new run. Your last one is kept in the library.</source>
@@ -31260,10 +31252,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 仍在任期 %2，所以 %3 没有理由退位。</translation>
     </message>
     <message>
-        <source>%1 appends the new configuration.</source>
-        <translation>%1 追加新配置。</translation>
-    </message>
-    <message>
         <source>A leader removes itself, and then steps down</source>
         <translation>领导者移除自己，然后退位</translation>
     </message>
@@ -31991,6 +31979,30 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 asks for votes, but reaches no majority.</source>
         <translation>%1 请求投票，但联系不上多数派。</translation>
+    </message>
+    <message>
+        <source>Its disk has kept term, vote and log. It must learn the rest again.</source>
+        <translation>它的磁盘保留了任期、投票和日志，其余的必须重新获知。</translation>
+    </message>
+    <message>
+        <source>%1 hears that %2 has missed a message, and now waits for each answer before it sends more.</source>
+        <translation>%1 得知 %2 漏了一条消息，此后每次都等到回复再继续发送。</translation>
+    </message>
+    <message>
+        <source>%1 are shut down.</source>
+        <translation>%1 被关闭。</translation>
+    </message>
+    <message>
+        <source>They are not members, so the cluster does not miss them.</source>
+        <translation>它们不是成员，所以集群不受影响。</translation>
+    </message>
+    <message>
+        <source>With both majorities, %1 appends the new configuration.</source>
+        <translation>得到两个多数派后，%1 追加新配置。</translation>
+    </message>
+    <message>
+        <source>committed, except dashed entries</source>
+        <translation>已提交（虚线条目除外）</translation>
     </message>
 </context>
 </TS>

@@ -40,7 +40,8 @@ constexpr auto kFirstTexts = std::to_array<DetailText>({
     {Reason::writeGathered,
      QT_TRANSLATE_NOOP("text", "%1 collects what comes while its disk is busy, and writes it in one go.")},
     {Reason::pipelineBroken,
-     QT_TRANSLATE_NOOP("text", "%1 hears that %2 has missed a message, and goes back to one at a time.")},
+     QT_TRANSLATE_NOOP("text",
+                       "%1 hears that %2 has missed a message, and now waits for each answer before it sends more.")},
 });
 
 /// The same, but only after a message was steered by hand. They are routine otherwise.
@@ -231,10 +232,12 @@ void Details::tellFirsts(const Telling& telling) {
             telling.state().persistent.log.lastIndex() < telling.cluster.committed().lastIndex())
             return;
         told_.push_back(reason);
-        // The last message of a leader that has crashed is there by chance.
+        // The last message of a leader that has crashed is there by chance, and any fault breaks a pipeline.
         const Host* sender = telling.cluster.findHost(telling.sender());
+        const bool isByChance =
+            (reason == Reason::appendRefusedOldTerm && sender && sender->stopped) || reason == Reason::pipelineBroken;
         telling.tell(StoryKind::detail, textOf(sentence, telling), {telling.host->id()}).isMinor =
-            reason == Reason::appendRefusedOldTerm && sender && sender->stopped && !isSteered_;
+            isByChance && !isSteered_;
     };
     for (const Because& because : telling.event.reasons) {
         for (const DetailText& each : kFirstTexts) {

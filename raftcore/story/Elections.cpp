@@ -302,7 +302,9 @@ void Elections::noteRefusal(const Telling& telling) {
         addSentences(text,
                      {QT_TRANSLATE_NOOP("text", "%1 has only asked whether it could win, so it is still in term %2."),
                       {telling.cluster.nameOf(asker), number(asking.persistent.currentTerm)}});
-    telling.tell(StoryKind::noWinner, std::move(text), {asker, telling.host->id()});
+    // The request has waited at a paused server, and its election is long over.
+    telling.tell(StoryKind::noWinner, std::move(text), {asker, telling.host->id()}).isMinor =
+        telling.cluster.server(asker).role == Role::leader;
 }
 
 /// The commands that `voter` holds and `candidate` lacks. Looks at the end of a long log only.

@@ -43,6 +43,22 @@ Text textOfStops(StepRun run, const std::string& subject) {
     return text;
 }
 
+Steps withShutdownsAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
+    const auto isOfOutsider = [](const StoryStep& step) {
+        return step.text.source == kIsShutDown && step.text.next.size() == 1;
+    };
+    const auto continues = [&](StepRun run, const StoryStep& next) {
+        return isOfOutsider(run.back()) && isOfOutsider(next) && next.time - run.back().time < kQuickSuccession &&
+               !isPinned(run.back().event);
+    };
+    return mergedRuns(steps, continues, [&names](StepRun run) {
+        StoryStep all = unionOf(run, Kind::action);
+        all.text = {QT_TRANSLATE_NOOP("text", "%1 are shut down."), {serverNames(serversOf(all), names)}};
+        addSentences(all.text, QT_TRANSLATE_NOOP("text", "They are not members, so the cluster does not miss them."));
+        return all;
+    });
+}
+
 /// Crashes, pauses or restarts that follow each other quickly are one step.
 Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
     const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
@@ -207,7 +223,8 @@ Steps withActionsAsOne(const Steps& steps) {
 } // namespace
 
 Steps withActionsMerged(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
-    const Steps ofServers = withLossesAsOne(withCrashesAsOne(steps, names, isPinned), names);
+    const Steps ofServers =
+        withLossesAsOne(withCrashesAsOne(withShutdownsAsOne(steps, names, isPinned), names, isPinned), names);
     return withActionsAsOne(
         withLossesOfCrash(withCutsAsOne(withMovedPartitions(ofServers, isPinned), names, isPinned)));
 }

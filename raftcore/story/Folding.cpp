@@ -358,13 +358,11 @@ bool learnsCommitsLater(StepRun steps) {
 /// Leaves out what an earlier step has said, and an aside that would stand before the news.
 Steps withShortTexts(Steps steps, const Cluster& end) {
     const bool hasRandomTimeouts = end.timing().electionTimeout.low < end.timing().electionTimeout.high;
-    bool areVotersNamed = false;
     bool isJointExplained = false;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         Text& text = steps[i].text;
-        areVotersNamed = text.source == kNewVoters || (areVotersNamed && text.source != kChangeCommitted);
         const bool followsAction = i > 0 && steps[i - 1].kind == Kind::action && steps[i - 1].event == steps[i].event;
-        if ((areVotersNamed || followsAction) && text.source == kBeginsJoint)
+        if (followsAction && text.source == kBeginsJoint)
             text.source = kBeginsJointInShort;
         if (text.next.size() > 1 && !learnsCommitsLater(StepRun(steps).subspan(i)) &&
             (text.next.front().source == kKeptOnDisk || text.next.front().source == kLedBefore))
@@ -398,7 +396,7 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
 // ---- Moments.
 
 /// The end of a joint phase is a detail, unless somebody acts or is elected during the change. Then it matters
-/// whose votes count. A story with several changes or many actions leaves that detail out.
+/// whose votes count. A story with several changes leaves that detail out.
 void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
     bool isDisturbed = true;
     StoryStep* end = nullptr;
@@ -411,11 +409,8 @@ void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
             std::exchange(end, nullptr)->kind = Kind::detail;
         end = step.text.source == kBeginsJoint ? nullptr : end;
     }
-    constexpr std::ptrdiff_t kFewActions = 4;
-    const auto isAction = [](const StoryStep& each) { return each.isAction(); };
     const auto beginsJoint = [](const StoryStep& each) { return each.text.source == kBeginsJoint; };
-    if (std::count_if(steps.begin(), steps.end(), isAction) > kFewActions ||
-        std::count_if(steps.begin(), steps.end(), beginsJoint) > 1)
+    if (std::count_if(steps.begin(), steps.end(), beginsJoint) > 1)
         std::erase_if(steps, [&isPinned](const StoryStep& each) {
             return each.text.source == kEndsJoint && each.kind == Kind::detail && !isPinned(each.event);
         });

@@ -154,7 +154,8 @@ void Members::tellAppended(const Telling& telling, const Configuration& next) {
     } else {
         return;
     }
-    if (!isInForce)
+    // Once for each change of the voters is enough.
+    if (!isInForce && text.source != kEndsJoint && (!next.outgoing.empty() || next.voters != committed_.voters))
         addSentences(text, QT_TRANSLATE_NOOP("text", "The change takes effect only when it is applied."));
     if (isStuck) {
         addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 cannot commit the change."), {telling.name()}});

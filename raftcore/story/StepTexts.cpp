@@ -183,7 +183,8 @@ Text shortestTextOf(const StoryStep& step) {
     if (text.source == kEndsJoint)
         return says(step.text, kLeadsWithoutVote)
                    ? step.text
-                   : Text(QT_TRANSLATE_NOOP("text", "%1 appends the new configuration."), text.arguments);
+                   : Text(QT_TRANSLATE_NOOP("text", "With both majorities, %1 appends the new configuration."),
+                          text.arguments);
     if (step.kind == Kind::leader) {
         // The victory can follow a timeout by hand, or the old leader's stepping down.
         shortenVictory(text);

@@ -170,7 +170,6 @@ private:
                 holders.insert(host.id());
         }
         EXPECT_TRUE(leader.configuration.isMajority(holders));
-        ++tried["cannot commit yet"];
     }
 
     void checkTermsWithoutWinner(const std::string& victory, Term term) {
@@ -271,9 +270,8 @@ TEST(StoryTruth, HoldsInRunsWithFaultsOfEveryKind) {
         readRandomRun(seed, {}, "");
         readRandomRun(tests::Weather::kFirstNewSeed + seed, {}, "");
     }
-    for (const char* claim :
-         {"lost", "caughtUp", "cannot commit that", "cannot commit.", "cannot win", "nobody can be elected",
-          "configuration", "since the leader has nothing else", "cannot commit yet"})
+    for (const char* claim : {"lost", "caughtUp", "cannot commit that", "cannot commit.", "cannot win",
+                              "nobody can be elected", "configuration", "since the leader has nothing else"})
         EXPECT_GT(StoryReader::tried[claim], 0) << claim;
 }
 

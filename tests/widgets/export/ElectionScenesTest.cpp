@@ -96,6 +96,19 @@ TEST_F(ElectionScenes, ANarrowFigureNamesCandidatesAndVotes) {
     EXPECT_GT(std::ranges::count(words, "voted for S2") + std::ranges::count(words, "voted for S5"), 1);
 }
 
+TEST_F(ElectionScenes, AVictoryShowsTheCountedVotesAndAllItsHeartbeats) {
+    settings_.endsOnOutcome = true;
+    act(R"({"event": 0, "time": 0, "do": "timeout", "server": 5}, {"event": 1, "time": 0, "do": "timeout", "server": 2},
+           {"event": 15, "time": 20368, "do": "submit", "server": "leader", "command": "set x 1"})",
+        49, 5);
+    const scene::StageFacts facts = factsAt("with the votes of S1 and S4");
+    EXPECT_TRUE(facts.find(1)->showsVote());
+    EXPECT_FALSE(facts.find(3)->showsVote());
+    const raft::EventIndex victory = stepWith("wins term 1").moment.events - 1;
+    for (const raft::ServerId id : {1U, 3U, 4U, 5U})
+        EXPECT_FALSE(gif().hidden.contains({victory, id})) << id;
+}
+
 TEST_F(ElectionScenes, ACandidateIsNamedBeforeItsCrash) {
     actCrashOfSuccessor();
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})

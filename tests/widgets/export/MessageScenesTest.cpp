@@ -114,8 +114,8 @@ TEST_F(MessageScenes, MessagesThatGoDownWithTheirSenderEndInCrosses) {
            {"event": 58, "time": 621255, "do": "drop", "id": 46}, {"event": 59, "time": 621255, "do": "drop", "id": 45},
            {"event": 60, "time": 621255, "do": "stop", "server": 3})",
         72);
-    for (const char* step : {"sends x=2", "S3 crashes"})
-        EXPECT_EQ(std::ranges::count_if(arrowsOfStep(step), &scene::FigureArrow::isLost), 2) << step;
+    EXPECT_EQ(std::ranges::count_if(arrowsOfStep("S3 crashes"), &scene::FigureArrow::isLost), 2);
+    EXPECT_EQ(std::ranges::count_if(arrowsOfStep("sends x=2"), &scene::FigureArrow::isLost), 0) << "before its cause";
 }
 
 TEST_F(MessageScenes, OneLostAnswerOfTwoHoldsUpNothing) {

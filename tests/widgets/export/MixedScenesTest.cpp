@@ -391,4 +391,36 @@ TEST_F(MixedScenes, ACommandThatArrivesJustBeforeAnotherCommitIsStillTold) {
         EXPECT_TRUE(has(told, "A client sends seat=Bob to S1.")) << raft::listOf(told, "\n");
 }
 
+TEST_F(ActedScenes, AJointChangeKeepsItsSecondPhaseAmongManyActions) {
+    act(R"({"event": 30, "time": 445423, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 55, "time": 605548, "do": "setOptions", "jointConsensus": true},
+           {"event": 56, "time": 605548, "do": "changeConfiguration", "voters": [3, 4, 5], "learners": [], "method": "joint"},
+           {"event": 122, "time": 804199, "do": "stop", "server": 1}, {"event": 123, "time": 804199, "do": "stop", "server": 2},
+           {"event": 133, "time": 892123, "do": "submit", "server": "leader", "command": "set x 2"})",
+        163);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "S3 appends the new")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S1 and S2 are shut down.")) << raft::listOf(told, "\n");
+    }
+    EXPECT_TRUE(has(texts(), "with the old voters S1, S2 and S3"));
+}
+
+TEST_F(ActedScenes, APartitionThatBreaksAPipelineDoesNotSaySo) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5",
+        "cluster": {"seed": 0, "servers": 5, "preset": "production"},
+        "actions": [{"event": 57, "time": 381875, "do": "partition", "groups": [[5]]},
+                    {"event": 151, "time": 906831, "do": "submit", "server": "leader", "command": "set x 1"},
+                    {"event": 223, "time": 1212492, "do": "healAll"}], "ends": {"main": 266}})")
+             .value());
+    EXPECT_TRUE(has(texts(), "S5 has caught up"));
+    EXPECT_FALSE(has(texts(), "has missed a message")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ActedScenes, TheRingOfAnExportNamesTheLatencyOfASlowLink) {
+    act(R"({"at": 300, "do": "setTiming", "latency": [50, 50], "from": 3, "to": 2})", 30);
+    settings_.layout = scene::Layout::ring;
+    open(run_);
+    EXPECT_GT(std::ranges::count(wordsOfFigure(), "50 ms"), 0) << raft::listOf(wordsOfFigure(), "\n");
+}
+
 } // namespace raftarium
