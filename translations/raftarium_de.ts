@@ -29288,10 +29288,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 sendet Einträge an die anderen, während seine eigene Platte sie noch schreibt.</translation>
     </message>
     <message>
-        <source>%1 has not heard from a majority for too long, and steps down.</source>
-        <translation>%1 hat zu lange von keiner Mehrheit gehört und tritt zurück.</translation>
-    </message>
-    <message>
         <source>%1 is no longer a voter, and steps down.</source>
         <translation>%1 ist nicht mehr stimmberechtigt und tritt zurück.</translation>
     </message>
@@ -32013,10 +32009,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 bittet um Stimmen, erreicht aber keine Mehrheit.</translation>
     </message>
     <message>
-        <source>Its disk has kept term, vote and log. It must learn the rest again.</source>
-        <translation>Seine Platte hat Term, Stimme und Log behalten. Den Rest muss er neu erfahren.</translation>
-    </message>
-    <message>
         <source>%1 hears that %2 has missed a message, and now waits for each answer before it sends more.</source>
         <translation>%1 erfährt, dass %2 eine Nachricht verpasst hat, und wartet nun jede Antwort ab, bevor er mehr sendet.</translation>
     </message>
@@ -32035,6 +32027,42 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>committed, except dashed entries</source>
         <translation>committet, außer gestrichelte Einträge</translation>
+    </message>
+    <message>
+        <source>Its disk has kept term, vote and log, but not its commit index.</source>
+        <translation>Seine Platte hat Term, Stimme und Log behalten, aber nicht seinen Commit-Index.</translation>
+    </message>
+    <message>
+        <source>The stopped %1 still counts.</source>
+        <translation>Der gestoppte Server %1 zählt weiter mit.</translation>
+    </message>
+    <message>
+        <source>The stopped %1 still count.</source>
+        <translation>Die gestoppten Server %1 zählen weiter mit.</translation>
+    </message>
+    <message>
+        <source>%1 reaches both majorities again: %2 of the %3 old voters, and %4 of the %5 new.</source>
+        <translation>%1 erreicht wieder beide Mehrheiten: %2 der %3 alten Wähler und %4 der %5 neuen.</translation>
+    </message>
+    <message>
+        <source>With CheckQuorum, %1 steps down: it has not heard from a majority for too long.</source>
+        <translation>Mit CheckQuorum tritt %1 zurück: Er hat zu lange nichts von einer Mehrheit gehört.</translation>
+    </message>
+    <message>
+        <source>%1 still reaches both majorities: %2 of the %3 old voters, and %4 of the %5 new.</source>
+        <translation>%1 erreicht noch beide Mehrheiten: %2 der %3 alten Wähler und %4 der %5 neuen.</translation>
+    </message>
+    <message>
+        <source>Joint consensus needs both majorities</source>
+        <translation>Joint Consensus braucht beide Mehrheiten</translation>
+    </message>
+    <message>
+        <source>A joint configuration gets both majorities.</source>
+        <translation>Eine gemeinsame Konfiguration bekommt beide Mehrheiten.</translation>
+    </message>
+    <message>
+        <source>%1 times out. After a pre-vote, it asks for votes.</source>
+        <translation>Der Timer von %1 läuft ab. Nach einem Pre-Vote bittet er um Stimmen.</translation>
     </message>
 </context>
 </TS>

@@ -29256,10 +29256,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 在自己的磁盘还在写入时，就把条目发给其他服务器。</translation>
     </message>
     <message>
-        <source>%1 has not heard from a majority for too long, and steps down.</source>
-        <translation>%1 太久没有收到多数派的消息，于是退位。</translation>
-    </message>
-    <message>
         <source>%1 is no longer a voter, and steps down.</source>
         <translation>%1 不再是投票成员，于是退位。</translation>
     </message>
@@ -31981,10 +31977,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 请求投票，但联系不上多数派。</translation>
     </message>
     <message>
-        <source>Its disk has kept term, vote and log. It must learn the rest again.</source>
-        <translation>它的磁盘保留了任期、投票和日志，其余的必须重新获知。</translation>
-    </message>
-    <message>
         <source>%1 hears that %2 has missed a message, and now waits for each answer before it sends more.</source>
         <translation>%1 得知 %2 漏了一条消息，此后每次都等到回复再继续发送。</translation>
     </message>
@@ -32003,6 +31995,42 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>committed, except dashed entries</source>
         <translation>已提交（虚线条目除外）</translation>
+    </message>
+    <message>
+        <source>Its disk has kept term, vote and log, but not its commit index.</source>
+        <translation>它的磁盘保留了任期、投票和日志，但没有保留提交索引。</translation>
+    </message>
+    <message>
+        <source>The stopped %1 still counts.</source>
+        <translation>已停止的 %1 仍然计入。</translation>
+    </message>
+    <message>
+        <source>The stopped %1 still count.</source>
+        <translation>已停止的 %1 仍然计入。</translation>
+    </message>
+    <message>
+        <source>%1 reaches both majorities again: %2 of the %3 old voters, and %4 of the %5 new.</source>
+        <translation>%1 又能联系到两个多数派：%3 个旧投票成员中的 %2 个，%5 个新投票成员中的 %4 个。</translation>
+    </message>
+    <message>
+        <source>With CheckQuorum, %1 steps down: it has not heard from a majority for too long.</source>
+        <translation>由于 CheckQuorum，%1 退位：它太久没有收到多数派的消息。</translation>
+    </message>
+    <message>
+        <source>%1 still reaches both majorities: %2 of the %3 old voters, and %4 of the %5 new.</source>
+        <translation>%1 仍能联系到两个多数派：%3 个旧投票成员中的 %2 个，%5 个新投票成员中的 %4 个。</translation>
+    </message>
+    <message>
+        <source>Joint consensus needs both majorities</source>
+        <translation>联合共识需要两个多数派</translation>
+    </message>
+    <message>
+        <source>A joint configuration gets both majorities.</source>
+        <translation>联合配置得到了两个多数派。</translation>
+    </message>
+    <message>
+        <source>%1 times out. After a pre-vote, it asks for votes.</source>
+        <translation>%1 超时。预投票之后，它请求投票。</translation>
     </message>
 </context>
 </TS>

@@ -9,7 +9,7 @@ namespace raft::story {
 
 /// What a restart says if the server has missed nothing. A short story can do without it.
 inline constexpr const char* kKeptOnDisk =
-    QT_TRANSLATE_NOOP("text", "Its disk has kept term, vote and log. It must learn the rest again.");
+    QT_TRANSLATE_NOOP("text", "Its disk has kept term, vote and log, but not its commit index.");
 
 inline constexpr const char* kTimerBeginsAgain =
     QT_TRANSLATE_NOOP("text", "Its election timer begins again, and nobody leads.");

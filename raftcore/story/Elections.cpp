@@ -3,6 +3,7 @@
 
 #include "raftcore/check/StepRules.h"
 #include "raftcore/simulation/actions/ServerActions.h"
+#include "raftcore/story/ActionSteps.h"
 
 #include <algorithm>
 
@@ -129,8 +130,10 @@ void Elections::observe(const Telling& telling) {
     // Nobody has replaced it yet, so it could be expected to lead on.
     if (StoryStep* restart = telling.actionStep(); restart && state.id == crashedLeader_ &&
                                                    restart->text.source == kRestarts && !telling.host->isGuest() &&
-                                                   telling.isSound)
+                                                   telling.isSound) {
+        std::erase(restart->text.next, Text(kKeptOnDisk));
         restart->text.next.insert(restart->text.next.begin(), {kLedBefore, {telling.name()}});
+    }
     if (role == Role::candidate || role == Role::preCandidate) {
         seen(state.id).votes = state.votesGranted;
         if (!isNew && telling.sender() != 0)

@@ -365,8 +365,8 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
         if (followsAction && text.source == kBeginsJoint)
             text.source = kBeginsJointInShort;
         if (text.next.size() > 1 && !learnsCommitsLater(StepRun(steps).subspan(i)) &&
-            (text.next.front().source == kKeptOnDisk || text.next.front().source == kLedBefore))
-            std::erase_if(text.next, [](const Text& each) { return each.source == kKeptOnDisk; });
+            text.next.front().source == kKeptOnDisk)
+            text.next.erase(text.next.begin());
         const auto isCounted = [&](const Text& each) {
             return each.source == kReachesOnly && i > 0 &&
                    std::count(steps[i - 1].text.next.begin(), steps[i - 1].text.next.end(),

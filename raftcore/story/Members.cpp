@@ -17,7 +17,6 @@ Members::Members(const Cluster& start) : searched_(start.committed().lastIndex()
     }
 }
 
-static constexpr const char* kMajorityIsNow = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2.");
 static constexpr const char* kChangeRefused = QT_TRANSLATE_NOOP("text", "%1 refuses the change.");
 static constexpr auto kChangeRefusals = std::to_array<std::pair<ChangeRefusal, const char*>>({
     {ChangeRefusal::pending,
@@ -190,6 +189,15 @@ void Members::followCommits(const Telling& telling) {
         if (const std::size_t earlier = (before.outgoing.empty() ? before.voters : before.outgoing).size();
             earlier != next->voters.size() && next->voters.size() > 1 && std::exchange(counted_, {}) != next->voters)
             addSentences(text, {kMajorityIsNow, {number(next->votesNeeded()), number(next->voters.size())}});
+        ServerSet stopped;
+        for (const Host& host : telling.cluster.hosts()) {
+            if (host.stopped && next->voters.contains(host.id()))
+                stopped.insert(host.id());
+        }
+        if (!stopped.empty())
+            addSentences(text, counted(stopped.size(), QT_TRANSLATE_NOOP("text", "The stopped %1 still counts."),
+                                       QT_TRANSLATE_NOOP("text", "The stopped %1 still count."),
+                                       {serverNames(stopped, telling.cluster)}));
         telling.tell(StoryKind::configuration, std::move(text), serversWith(0, next->voters));
     }
     searched_ = log.lastIndex();

@@ -29,6 +29,7 @@ inline constexpr const char* kRollsBack =
     QT_TRANSLATE_NOOP("text", "%1 deletes a change of members, and goes back to the voters %2.");
 inline constexpr const char* kChangeCommitted =
     QT_TRANSLATE_NOOP("text", "The change is committed: %1 are the voters.");
+inline constexpr const char* kMajorityIsNow = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2.");
 
 /// Whether a text says that a leader refuses a change of members.
 bool isChangeRefusal(const Text& text);

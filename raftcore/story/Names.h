@@ -56,6 +56,12 @@ inline constexpr const char* kHearsNoLeader =
 inline constexpr const char* kReachesAgain =
     QT_TRANSLATE_NOOP("text", "%1 reaches a majority again: %2 of %3 servers.");
 inline constexpr const char* kReachesAgainInShort = QT_TRANSLATE_NOOP("text", "%1 reaches a majority again.");
+inline constexpr const char* kReachesBothAgain =
+    QT_TRANSLATE_NOOP("text", "%1 reaches both majorities again: %2 of the %3 old voters, and %4 of the %5 new.");
+inline constexpr const char* kLacksNewMajority =
+    QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the %3 new voters.");
+inline constexpr const char* kLacksOldMajority =
+    QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the %3 old voters.");
 inline constexpr const char* kCanStillElect =
     QT_TRANSLATE_NOOP("text", "A majority is left, and can still elect a leader.");
 inline constexpr const char* kHearsOfHigherTerm =
@@ -122,7 +128,7 @@ inline constexpr const char* kIsShutDown = QT_TRANSLATE_NOOP("text", "%1 is shut
 inline constexpr const char* kHearsOfTermLate =
     QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from a late request for its vote, and steps down.");
 inline constexpr const char* kLosesQuorum =
-    QT_TRANSLATE_NOOP("text", "%1 has not heard from a majority for too long, and steps down.");
+    QT_TRANSLATE_NOOP("text", "With CheckQuorum, %1 steps down: it has not heard from a majority for too long.");
 inline constexpr const char* kStillActsAsLeader =
     QT_TRANSLATE_NOOP("text", "%1 has not heard of term %2, and still acts as leader.");
 inline constexpr const char* kStillActAsLeaders =

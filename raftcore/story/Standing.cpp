@@ -80,10 +80,8 @@ Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
     if (members.outgoing.empty())
         return share(kHearsOnly, members.voters);
     if (reached.intersection(members.voters).size() < members.votesNeeded())
-        return share(QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the %3 new voters."),
-                     members.voters);
-    return share(QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the %3 old voters."),
-                 members.outgoing);
+        return share(kLacksNewMajority, members.voters);
+    return share(kLacksOldMajority, members.outgoing);
 }
 
 Prospect prospectOf(const Cluster& cluster) {
@@ -141,11 +139,20 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     if (now == Prospect::unknown || furthestAhead(cluster, leader, MessageKind::appendEntries) != leader ||
         std::any_of(cluster.inFlight().begin(), cluster.inFlight().end(), deposes))
         return {};
-    const ServerSet voters = cluster.server(leader).configuration.allVoters();
-    return {before == Prospect::leaderHasMajority ? kKeepsMajority : kReachesAgain,
-            {cluster.nameOf(leader),
-             number(reachOf(cluster, leader, MessageKind::appendEntries).intersection(voters).size()),
-             number(voters.size())}};
+    const Configuration& members = cluster.server(leader).configuration;
+    const ServerSet reached = reachOf(cluster, leader, MessageKind::appendEntries);
+    std::vector<std::string> words{cluster.nameOf(leader)};
+    for (const ServerSet& voters : {members.outgoing, members.voters}) {
+        if (!voters.empty())
+            words.insert(words.end(), {number(reached.intersection(voters).size()), number(voters.size())});
+    }
+    if (members.outgoing.empty())
+        return {before == Prospect::leaderHasMajority ? kKeepsMajority : kReachesAgain, words};
+    return {before == Prospect::leaderHasMajority
+                ? QT_TRANSLATE_NOOP("text",
+                                    "%1 still reaches both majorities: %2 of the %3 old voters, and %4 of the %5 new.")
+                : kReachesBothAgain,
+            words};
 }
 
 Text unopposedText(const Cluster& cluster, ServerId follower) {

@@ -195,6 +195,11 @@ Text shortestTextOf(const StoryStep& step) {
         });
         return victory == later.end() ? text : *victory;
     }
+    // Later steps count on that.
+    for (const Text& each : step.text.next) {
+        if (text.source == kChangeCommitted && each.source == kMajorityIsNow)
+            addSentences(text, each);
+    }
     // A crown must not vanish without a word or without its cause, and a log must not grow without one.
     if (step.kind == Kind::stepsDown || step.kind == Kind::caughtUp || step.kind == Kind::snapshot ||
         tellsLastMessage(text) || text.source == kAsksThoughRemoved || text.source == kChangeCommitted ||
@@ -236,7 +241,8 @@ Text afterOtherSentences(Text text) {
 }
 
 static bool bringsMajorityBack(const Text& text) {
-    return text.source == kReachesAgain || text.source == kReachesAgainInShort || text.source == kCanElectAgain;
+    return text.source == kReachesAgain || text.source == kReachesBothAgain || text.source == kReachesAgainInShort ||
+           text.source == kCanElectAgain;
 }
 
 /// Whether the last sentence of a step says why the next step is possible, or why it fails.

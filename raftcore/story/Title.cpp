@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <set>
 #include <span>
 
 namespace raft {
@@ -148,20 +149,24 @@ struct Search {
 
 } // namespace
 
-/// Whether one server is down for a commit, and another one for a later commit, when the first is back.
+/// Whether one server is down or cut off for a commit, and another one for a later commit, when the first is back.
 static bool commitsWithoutDifferentServers(const Search& run) {
-    ServerSet down;
-    ServerSet missing;
+    // By their names, since the step of a partition is about all servers.
+    std::set<std::string> away;
+    std::set<std::string> missing;
     for (const StoryStep& step : run.steps) {
-        if (step.text.source == story::kCrashes)
-            down.insert(step.servers.front());
+        if (step.text.source == story::kCutsOff || step.text.source == story::kHeals)
+            away.clear();
+        if (step.text.source == story::kCrashes || step.text.source == story::kCutsOff)
+            away.insert(step.text.arguments.front());
         else if (step.text.source == story::kRestarts)
-            down.erase(step.servers.front());
-        if (step.kind != StoryKind::committed || down.empty())
+            away.erase(step.text.arguments.front());
+        if (step.kind != StoryKind::committed || away.empty())
             continue;
-        if (!missing.without(down).empty() && !down.without(missing).empty())
+        if (!std::includes(away.begin(), away.end(), missing.begin(), missing.end()) &&
+            !std::includes(missing.begin(), missing.end(), away.begin(), away.end()))
             return true;
-        missing = down;
+        missing = away;
     }
     return false;
 }
@@ -266,6 +271,8 @@ static Text titleOfMembers(const Search& run, const std::vector<Action>& actions
         return QT_TRANSLATE_NOOP("text", "A change of members can be undone until it is committed");
     if (run.says(story::kIsToBeLearner) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A voter becomes a learner, and no longer counts");
+    if (run.mentions(story::kLacksNewMajority) || run.mentions(story::kLacksOldMajority))
+        return QT_TRANSLATE_NOOP("text", "Joint consensus needs both majorities");
     if (const auto change = run.saying(story::kChangeCommitted); run.follows(change, StoryKind::stuck) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A change of members changes what a majority is");
     if (run.has(StoryKind::configuration) || run.says(story::kIsToJoin))
@@ -438,7 +445,7 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
     const bool isDeposedByHand = deposing != steps.end() && deposing->text.source == story::kTimerRunsOut &&
                                  run.next(deposing, StoryKind::stepsDown) < run.next(deposing, StoryKind::leader);
     if (hasMixedFaults(actions) || (isDeposedByHand && std::any_of(actions.begin(), actions.end(), disturbs)) ||
-        hasDifferentPartitions(actions))
+        (hasDifferentPartitions(actions) && (nextLeader != steps.end() || !commitsWithoutDifferentServers(run))))
         return titleOfFaults(actions);
     // Somebody had to bring a majority back.
     const bool waitsForMajority =

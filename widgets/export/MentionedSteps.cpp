@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/MentionedSteps.h"
 
+#include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Shortening.h"
 #include "raftcore/story/StepTexts.h"
@@ -169,8 +170,18 @@ private:
     std::string textAfter(const Missing& named, const raft::StoryStep& step) {
         std::string said;
         raft::Text text;
+        // Beside the picture of a finished change, one sentence does for both of its phases.
+        const auto joint = std::ranges::adjacent_find(named, [this](const auto* begin, const auto* end) {
+            return raft::story::says(begin->text, raft::story::kNeedsBothMajorities) && !begin->isAction() &&
+                   end->text.source == raft::story::kEndsJoint && !listing(*begin).isCaption &&
+                   !listing(*end).isCaption;
+        });
         for (const raft::StoryStep* each : named) {
-            if (listing(*each).isCaption)
+            if (joint != named.end() && (each == joint[0] || each == joint[1]))
+                raft::addSentences(text, each == joint[0]
+                                             ? QT_TRANSLATE_NOOP("text", "A joint configuration gets both majorities.")
+                                             : raft::Text());
+            else if (listing(*each).isCaption)
                 said = raft::sideBySide(raft::sideBySide(said, pictureWords().say(std::exchange(text, {}))),
                                         listing(*each).text);
             else if (const raft::Text mention = raft::mentionOf(*each, step, named.size() == 1);

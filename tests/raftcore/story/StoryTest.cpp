@@ -184,7 +184,7 @@ TEST_F(Story, NamesWhatAShippedScenarioIsAbout) {
         {"exactly-once", "does not execute it again"},
         {"election-priority", "waits for a server with a higher priority"},
         {"accelerated-back-off", "goes back by whole terms"},
-        {"check-quorum", "S1 has not heard from a majority for too long"},
+        {"check-quorum", "With CheckQuorum, S1 steps down"},
         {"without-the-vote-on-disk", "A crash makes it forget its vote"},
         {"leadership-transfer", "S3 is told to take over"},
     };

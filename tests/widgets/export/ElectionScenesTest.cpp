@@ -61,10 +61,12 @@ TEST_F(ElectionScenes, ACutOffLeaderStepsDownAndReturnsInStepsOfItsOwn) {
            {"event": 144, "time": 1516635, "do": "healAll"})",
         184, 3, R"({"preVote": true, "checkQuorum": true})");
     EXPECT_TRUE(source_->title().starts_with("CheckQuorum")) << source_->title();
-    EXPECT_EQ(stepWith("steps down").text, "S3 has not heard from a majority for too long, and steps down.");
+    EXPECT_EQ(stepWith("steps down").text,
+              "With CheckQuorum, S3 steps down: it has not heard from a majority for too long.");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
         EXPECT_TRUE(has(told, "follows it without causing an election")) << raft::listOf(told, "\n");
     EXPECT_FALSE(gif().hidden.contains({stepWith("pre-vote").moment.events - 1, 1}));
+    EXPECT_TRUE(has(textsOfGif(), "S1 times out. After a pre-vote, it asks for votes."));
 }
 
 TEST_F(ElectionScenes, TheCommitOfALearnerIsNotCountedAsAJointOne) {
@@ -76,6 +78,39 @@ TEST_F(ElectionScenes, TheCommitOfALearnerIsNotCountedAsAJointOne) {
         190);
     EXPECT_EQ(factsAt("begins a joint").joint.value().index, 2U);
     EXPECT_EQ(source_->title(), "A change of members changes what a majority is");
+    EXPECT_TRUE(has(texts(), "A majority is now 3 of 4. The stopped S1 still counts."));
+    EXPECT_TRUE(has(textsOfGif(), "A majority is now 3 of 4."));
+}
+
+TEST_F(ElectionScenes, AJointConfigurationCountsBothMajoritiesAfterARestart) {
+    act(R"({"event": 44, "time": 367600, "do": "stop", "server": 1}, {"event": 45, "time": 367600, "do": "stop", "server": 2},
+           {"event": 59, "time": 453822, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 95, "time": 645040, "do": "setOptions", "jointConsensus": true},
+           {"event": 96, "time": 645040, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [], "method": "joint"},
+           {"event": 134, "time": 890410, "do": "restart", "server": 1})",
+        154, 5);
+    EXPECT_TRUE(has(texts(), "both majorities again: 4 of the 5 old voters, and 2 of the 3 new."));
+    EXPECT_EQ(source_->title(), "Joint consensus needs both majorities");
+}
+
+TEST_F(ElectionScenes, AVideoShowsTheRefusalThatItTellsOf) {
+    act(R"({"event": 42, "time": 321384, "do": "partition", "groups": [[1]]},
+           {"event": 56, "time": 410830, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 202, "time": 1157035, "do": "healAll"})",
+        244, 5, R"({"preVote": true})");
+    EXPECT_FALSE(gif().hidden.contains({stepWith("gives S1 no vote").moment.events - 1, 1}));
+}
+
+TEST_F(ElectionScenes, AMovingPartitionGivesEachCommitItsMajority) {
+    act(R"({"at": 300, "do": "partition", "groups": [[1]]}, )" + write(310, "x=1") +
+            R"(, {"at": 380, "do": "healAll"}, {"do": "partition", "groups": [[2]]}, )" + write(390, "y=2"),
+        50);
+    EXPECT_EQ(source_->title(), "Each commit can have a different majority");
+}
+
+TEST_F(ElectionScenes, ANarrowFigureNamesALearner) {
+    actLearnerBesideCrash();
+    EXPECT_GT(std::ranges::count(wordsOfFigure(), "learner"), 0);
 }
 
 TEST_F(ElectionScenes, ARivalThatSomebodyHasStartedIsSaidToGiveUp) {

@@ -489,7 +489,7 @@ TEST_F(LongerScenes, ARestartThatIsTheSubjectSaysWhatTheDiskHasKept) {
            {"event": 83, "time": 795357, "do": "healAll"})",
         107, 3);
     EXPECT_EQ(source_->title(), "A restarted server must learn again what is committed");
-    EXPECT_TRUE(has(texts(), "S1 restarts. Its disk has kept term, vote and log."));
+    EXPECT_TRUE(has(texts(), "S1 restarts. Its disk has kept term, vote and log, but not its commit index."));
 }
 
 TEST_F(LongerScenes, ACommitShowsNoAnswerOfAServerThatHasCrashedSince) {

@@ -146,13 +146,32 @@ static raft::Text textOfRound(const raft::BranchHistory& history, const Round& r
                                 QT_TRANSLATE_NOOP("text", "%1 compete for votes."), words);
 }
 
+/// The timeout whose pre-vote has led to this candidacy, if there was one from `from` on.
+static std::optional<raft::EventIndex> preVoteBefore(const raft::BranchHistory& history, raft::EventIndex candidacy,
+                                                     raft::EventIndex from) {
+    // The way back leads over the answer to the question.
+    raft::EventRecord record = history.record(candidacy);
+    for (int link = 0; link < 2; ++link) {
+        if (record.kind != raft::EventKind::deliver || record.cause >= record.index)
+            return std::nullopt;
+        record = history.record(record.cause);
+    }
+    const bool isSo = record.kind == raft::EventKind::timeout && record.index >= from &&
+                      record.server == history.record(candidacy).server;
+    return isSo ? std::optional(record.index) : std::nullopt;
+}
+
 /// Tells the first round and the last. The first is an aside, unless it makes a leader step down.
 static LeadIns textsOfRounds(const raft::BranchHistory& history, const std::map<raft::Term, Round>& rounds,
-                             bool deposes, const Words& words) {
+                             raft::EventIndex from, bool deposes, const Words& words) {
     const auto isEarlier = [](const auto& a, const auto& b) { return a.second.first < b.second.first; };
     const Round& first = std::min_element(rounds.begin(), rounds.end(), isEarlier)->second;
     const auto& [term, last] = *rounds.rbegin();
     LeadIns texts{{first.first + 1, words.say(textOfRound(history, first, 0))}};
+    if (const auto timeout = preVoteBefore(history, first.first, from); timeout && first.candidates.size() == 1)
+        texts = {{*timeout + 1,
+                  words.say({QT_TRANSLATE_NOOP("text", "%1 times out. After a pre-vote, it asks for votes."),
+                             {raft::story::serverNames(first.candidates, history.stateAfter(first.last + 1))}})}};
     if (const std::string later = words.say(textOfRound(history, last, term));
         &last != &first && later != texts.front().text) {
         texts.front().isAside = !deposes;
@@ -187,7 +206,7 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
         texts.push_back({*command + 1, step.parts.sending});
     else if (const auto rounds = roundsIn(history, from, last);
              !rounds.empty() && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
-        texts = textsOfRounds(history, rounds, deposes, words);
+        texts = textsOfRounds(history, rounds, from, deposes, words);
     else
         addRepair(timeline, from, last, step.parts.keeping == raft::Keeping::longest && !history.actionAt(last), words,
                   texts);

@@ -117,6 +117,14 @@ public:
             if (!isPlayed(each.event))
                 script.hidden.insert(wayOf(history_.record(each.event)));
         }
+        // A text about a request is also about its refusal, even if that changes nothing.
+        for (const ScriptStep& step : told_) {
+            const raft::Cluster then = history_.stateAfter(step.events);
+            for (const raft::InFlight& each : then.inFlight()) {
+                if (each.cause + 1 == step.events && each.message->isDenial())
+                    script.hidden.erase({each.cause, each.message->to});
+            }
+        }
         script.steps = told_;
         play(script);
         return script;
@@ -467,6 +475,12 @@ VideoScript clipOfStep(raft::Timeline& timeline, raft::EventIndex from, raft::Ev
         for (auto each = news.events.begin(); each != first; ++each)
             news.repeated.insert(wayOf(history.record(each->event)));
         news.events.erase(news.events.begin(), first);
+    }
+    // The cross of a message that was lost just before would seem to be that of this step's message.
+    constexpr raft::EventIndex kFarthestLoss = 60;
+    for (raft::EventIndex event = from - std::min(from, kFarthestLoss); event < from; ++event) {
+        if (history.record(event).kind == raft::EventKind::lose)
+            news.repeated.insert(wayOf(history.record(event)));
     }
     Beat beat{.events = from, .way = {history, news.events, from, to, VideoWay::Timers::watched}};
     double speed = kClipSpeed;

@@ -58,8 +58,8 @@ public:
                 drawConditions(fact, y);
             else if (rows_.notes.width > 0)
                 drawAnswer(fact.id, y);
-            if (frame_.isFigure() && rows_.labels.width <= 0 && isInElection(fact))
-                drawPartInElection(fact, y);
+            if (frame_.isFigure() && rows_.labels.width <= 0 && needsRoleWords(fact))
+                drawRoleWords(fact, y);
         }
         if (const raft::Request* request = requestToShow(frame_))
             drawRequest(*request);
@@ -304,8 +304,8 @@ private:
             {QT_TRANSLATE_NOOP("text", "old %1, new %2"), {shareOf(members.outgoing), shareOf(members.voters)}});
     }
 
-    /// On a small disc, the dashes of a candidate are easily missed, and a vote has no sign at all.
-    void drawPartInElection(const ServerFact& fact, double y) {
+    /// On a small disc, the dashes of a candidate are easily missed. A vote and a learner have no sign at all.
+    void drawRoleWords(const ServerFact& fact, double y) {
         const raft::Request* request = requestToShow(frame_);
         if (rows_.indexes.width > 0 || !badgesOf(fact, canvas_.words).empty() ||
             (request && request->server == fact.id))
@@ -313,10 +313,11 @@ private:
         const double left = geometry_.columns > 0 ? endOfLogs() + 2 : geometry_.cells.x + 2;
         const double room = canvas_.size.width - left;
         const Font strong{plain_.size, Weight::bold};
-        const bool isCandidate = fact.role == RoleFact::candidate || fact.role == RoleFact::preCandidate;
-        const std::string role = isCandidate ? roleWord(fact, canvas_.words) : std::string();
+        const bool isUsual =
+            fact.leads() || (fact.role == RoleFact::follower && fact.membership != Membership::learner);
+        const std::string role = roleWord(fact, canvas_.words);
         std::vector<std::pair<std::string, Font>> lines;
-        if (isCandidate && fits(role, strong, room))
+        if (!isUsual && fits(role, strong, room))
             lines.emplace_back(role, strong);
         const std::string vote = voteWords(fact);
         if (const auto parts = wrapped(canvas_.measure, vote, plain_, room, vote.size());

@@ -26,11 +26,10 @@ inline Font labelFont(const LogGeometry& logs, Weight weight) {
     return {weight == Weight::bold ? term : plain, weight};
 }
 
-/// A narrow figure has no labels. Whoever takes part in an election has words of this width behind the logs, in sizes
-/// of the text.
-inline constexpr double kElectionWords = 6.4;
-inline bool isInElection(const ServerFact& fact) {
-    return fact.health != Health::stopped && (!fact.votes.empty() || fact.showsVote());
+/// A narrow figure has no labels. A learner, and whoever takes part in an election, has words behind the logs instead.
+inline bool needsRoleWords(const ServerFact& fact) {
+    return fact.health != Health::stopped &&
+           (!fact.votes.empty() || fact.showsVote() || fact.membership == Membership::learner);
 }
 
 /// Whether they have room for two lines.

@@ -208,13 +208,15 @@ double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLay
     return canBeWhole ? std::min(wanted, room - logs.least) : widthAt(kTightLane, kBesideFolded);
 }
 
-/// In a narrow figure, lanes that the arrows do not need give way to the words about an election.
-double lanesBesideElection(double lanes, double room, LogWidths logs, const StageFacts& facts, const ShownLogs& shown,
-                           const StageLayout& layout) {
-    if (std::none_of(facts.servers.begin(), facts.servers.end(), isInElection) || shown.longest().lastIndex() == 0)
+/// In a narrow figure, lanes that the arrows do not need give way to the words behind the logs.
+double lanesBesideRoleWords(double lanes, double room, LogWidths logs, const StageFacts& facts, const ShownLogs& shown,
+                            const StageLayout& layout) {
+    // In sizes of the text.
+    constexpr double kRoleWords = 6.4;
+    if (std::none_of(facts.servers.begin(), facts.servers.end(), needsRoleWords) || shown.longest().lastIndex() == 0)
         return lanes;
     const double needed = std::max(kLeastLanes, kTightLane * static_cast<double>(facts.messages.size()) + kTightLane);
-    const double spare = room - logs.ample - kElectionWords * layout.sizes.texts.least;
+    const double spare = room - logs.ample - kRoleWords * layout.sizes.texts.least;
     return spare >= needed * layout.sizes.glyph ? std::min(lanes, spare) : lanes;
 }
 
@@ -262,7 +264,7 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
                            : 0;
     double lanes = lanesWidth(room - needed, widths, count, layout, frame);
     if (frame.isFigure() && rows.labels.width <= 0)
-        lanes = lanesBesideElection(lanes, room - needed, widths, facts, logs, layout);
+        lanes = lanesBesideRoleWords(lanes, room - needed, widths, facts, logs, layout);
     lanes = logs.isBoard() ? kRowsMargin : std::max(box, lanes);
     // Values that are only welcome move no disc. They make the cells narrow only if the user asks for them.
     const bool isAsked = frame.selected && frame.selected->subject == Subject::server;
