@@ -29392,14 +29392,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hat die Einträge nicht mehr, die er an %2 senden will, und sendet seinen Snapshot.</translation>
     </message>
     <message>
-        <source>%1 looks for the last entry that it shares with %2, and goes back by whole terms.</source>
-        <translation>%1 sucht den letzten Eintrag, den er mit %2 teilt, und geht um ganze Terms zurück.</translation>
-    </message>
-    <message>
-        <source>%1 looks for the last entry that it shares with %2, and goes back entry by entry.</source>
-        <translation>%1 sucht den letzten Eintrag, den er mit %2 teilt, und geht Eintrag für Eintrag zurück.</translation>
-    </message>
-    <message>
         <source>%1 has caught up.</source>
         <translation>%1 hat aufgeholt.</translation>
     </message>
@@ -31591,10 +31583,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Gescheiterte Wahlen haben den Term auf %1 erhöht.</translation>
     </message>
     <message>
-        <source>After a refusal, it tries from index %1 instead of %2.</source>
-        <translation>Nach einer Ablehnung versucht er es ab Index %1 statt %2.</translation>
-    </message>
-    <message>
         <source>%1 cannot commit the change.</source>
         <translation>%1 kann die Änderung nicht committen.</translation>
     </message>
@@ -31845,16 +31833,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Client sendet %2 an %1, bevor die Wahl gewonnen ist, und wird abgewiesen.</translation>
     </message>
     <message>
-        <source>After two refusals, it tries from index %1 instead of %2.</source>
-        <translation>Nach zwei Ablehnungen versucht er es ab Index %1 statt %2.</translation>
-    </message>
-    <message>
         <source>A change of members can be undone until it is committed</source>
         <translation>Eine Änderung der Mitglieder kann bis zu ihrem Commit zurückgenommen werden</translation>
-    </message>
-    <message>
-        <source>A new leader repairs a follower&apos;s log</source>
-        <translation>Ein neuer Leader repariert das Log eines Followers</translation>
     </message>
     <message>
         <source>The leader&apos;s log conflicts with %3, so %1 takes %2 instead.</source>
@@ -31977,10 +31957,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hört vom Leader %2 und folgt ihm, ohne eine Wahl auszulösen.</translation>
     </message>
     <message>
-        <source>%1 learns of term %2 from an answer of %3, and steps down.</source>
-        <translation>%1 erfährt aus einer Antwort von %3 von Term %2 und tritt zurück.</translation>
-    </message>
-    <message>
         <source>After term %3 without a winner, %1 times out, and wins term %2.</source>
         <translation>Nach Term %3 ohne Sieger läuft der Timer von %1 ab, und %1 gewinnt Term %2.</translation>
     </message>
@@ -32062,7 +32038,47 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>%1 times out. After a pre-vote, it asks for votes.</source>
-        <translation>Der Timer von %1 läuft ab. Nach einem Pre-Vote bittet er um Stimmen.</translation>
+        <translation>Der Timer von %1 läuft ab. Nach einem PreVote bittet er um Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 goes back by whole terms, until the log of %2 matches.</source>
+        <translation>%1 geht um ganze Terms zurück, bis das Log von %2 passt.</translation>
+    </message>
+    <message>
+        <source>%1 goes back entry by entry, until the log of %2 matches.</source>
+        <translation>%1 geht Eintrag für Eintrag zurück, bis das Log von %2 passt.</translation>
+    </message>
+    <message>
+        <source>It had guessed index %2, and tries %1 after two refusals.</source>
+        <translation>Er hatte Index %2 vermutet und versucht nach zwei Ablehnungen %1.</translation>
+    </message>
+    <message>
+        <source>It had guessed index %2, and tries %1 after a refusal.</source>
+        <translation>Er hatte Index %2 vermutet und versucht nach einer Ablehnung %1.</translation>
+    </message>
+    <message>
+        <source>%3 rejects a message of %1, because term %2 has begun. %1 steps down.</source>
+        <translation>%3 lehnt eine Nachricht von %1 ab, weil Term %2 begonnen hat. %1 tritt zurück.</translation>
+    </message>
+    <message>
+        <source>%1 must catch up first.</source>
+        <translation>%1 muss erst aufholen.</translation>
+    </message>
+    <message>
+        <source>A server restarts from its snapshot</source>
+        <translation>Ein Server startet von seinem Snapshot neu</translation>
+    </message>
+    <message>
+        <source>A leader hands over only to a server that has caught up</source>
+        <translation>Ein Leader übergibt nur an einen Server, der aufgeholt hat</translation>
+    </message>
+    <message>
+        <source>A leader goes back until a follower&apos;s log matches</source>
+        <translation>Ein Leader geht zurück, bis das Log eines Followers passt</translation>
+    </message>
+    <message>
+        <source>The entries follow.</source>
+        <translation>Die Einträge folgen.</translation>
     </message>
 </context>
 </TS>

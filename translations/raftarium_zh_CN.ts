@@ -29360,14 +29360,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 已经没有要发给 %2 的条目，于是发送快照。</translation>
     </message>
     <message>
-        <source>%1 looks for the last entry that it shares with %2, and goes back by whole terms.</source>
-        <translation>%1 寻找与 %2 相同的最后一个条目，按整个任期回退。</translation>
-    </message>
-    <message>
-        <source>%1 looks for the last entry that it shares with %2, and goes back entry by entry.</source>
-        <translation>%1 寻找与 %2 相同的最后一个条目，逐条回退。</translation>
-    </message>
-    <message>
         <source>%1 has caught up.</source>
         <translation>%1 已经追上。</translation>
     </message>
@@ -31559,10 +31551,6 @@ Click to go to the event that wrote it.</source>
         <translation>失败的选举已把任期抬高到 %1。</translation>
     </message>
     <message>
-        <source>After a refusal, it tries from index %1 instead of %2.</source>
-        <translation>被拒绝后，它改从索引 %1 而不是 %2 开始尝试。</translation>
-    </message>
-    <message>
         <source>%1 cannot commit the change.</source>
         <translation>%1 无法提交这次变更。</translation>
     </message>
@@ -31813,16 +31801,8 @@ Click to go to the event that wrote it.</source>
         <translation>客户端在选举获胜之前把 %2 发给 %1，被拒绝了。</translation>
     </message>
     <message>
-        <source>After two refusals, it tries from index %1 instead of %2.</source>
-        <translation>被拒绝两次后，它改从索引 %1 而不是 %2 开始尝试。</translation>
-    </message>
-    <message>
         <source>A change of members can be undone until it is committed</source>
         <translation>成员变更在提交之前可能被撤销</translation>
-    </message>
-    <message>
-        <source>A new leader repairs a follower&apos;s log</source>
-        <translation>新领导者修复跟随者的日志</translation>
     </message>
     <message>
         <source>The leader&apos;s log conflicts with %3, so %1 takes %2 instead.</source>
@@ -31945,10 +31925,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 收到领导者 %2 的消息并跟随它，没有引发选举。</translation>
     </message>
     <message>
-        <source>%1 learns of term %2 from an answer of %3, and steps down.</source>
-        <translation>%1 从 %3 的回复中得知任期 %2，于是退位。</translation>
-    </message>
-    <message>
         <source>After term %3 without a winner, %1 times out, and wins term %2.</source>
         <translation>任期 %3 无人胜出后，%1 超时并赢得任期 %2。</translation>
     </message>
@@ -32031,6 +32007,46 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 times out. After a pre-vote, it asks for votes.</source>
         <translation>%1 超时。预投票之后，它请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 goes back by whole terms, until the log of %2 matches.</source>
+        <translation>%1 按整个任期回退，直到 %2 的日志匹配。</translation>
+    </message>
+    <message>
+        <source>%1 goes back entry by entry, until the log of %2 matches.</source>
+        <translation>%1 逐条回退，直到 %2 的日志匹配。</translation>
+    </message>
+    <message>
+        <source>It had guessed index %2, and tries %1 after two refusals.</source>
+        <translation>它原先猜测索引 %2，两次被拒后改试 %1。</translation>
+    </message>
+    <message>
+        <source>It had guessed index %2, and tries %1 after a refusal.</source>
+        <translation>它原先猜测索引 %2，被拒后改试 %1。</translation>
+    </message>
+    <message>
+        <source>%3 rejects a message of %1, because term %2 has begun. %1 steps down.</source>
+        <translation>任期 %2 已经开始，所以 %3 拒绝了 %1 的消息。%1 退位。</translation>
+    </message>
+    <message>
+        <source>%1 must catch up first.</source>
+        <translation>%1 必须先追上。</translation>
+    </message>
+    <message>
+        <source>A server restarts from its snapshot</source>
+        <translation>服务器从快照重启</translation>
+    </message>
+    <message>
+        <source>A leader hands over only to a server that has caught up</source>
+        <translation>领导者只交接给已经追上的服务器</translation>
+    </message>
+    <message>
+        <source>A leader goes back until a follower&apos;s log matches</source>
+        <translation>领导者不断回退，直到跟随者的日志匹配</translation>
+    </message>
+    <message>
+        <source>The entries follow.</source>
+        <translation>条目随后送达。</translation>
     </message>
 </context>
 </TS>

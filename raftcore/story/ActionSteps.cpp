@@ -381,6 +381,9 @@ private:
         if (std::any_of(telling_.event.sent.begin(), telling_.event.sent.end(), isOrder))
             addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 is to ask for votes at once, without a timeout."),
                                 {nameOf(target)}});
+        else if (const Host* host = cluster_.findHost(target);
+                 host && host->server.state().persistent.log.lastIndex() < telling_.state().persistent.log.lastIndex())
+            addSentences(text, {kCatchesUpFirst, {nameOf(target)}});
         return say(std::move(text), {telling_.host->id(), target});
     }
 

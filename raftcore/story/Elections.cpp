@@ -185,10 +185,7 @@ static Text firstCandidateText(const Telling& telling, Role before) {
     if (telling.state().role == Role::preCandidate)
         return {QT_TRANSLATE_NOOP("text", "%1 asks the others whether it could win an election."), arguments};
     if (telling.reason(Reason::electionTransferred))
-        return {hasGivenUpTransfer(telling)
-                    ? kTakesOverLate
-                    : QT_TRANSLATE_NOOP("text", "%1 is told to take over, and asks for votes in term %2."),
-                arguments};
+        return {hasGivenUpTransfer(telling) ? kTakesOverLate : kTakesOver, arguments};
     if (telling.host->isGuest() || telling.event.action || before != Role::follower)
         return {kAsksForVotes, arguments};
     return {kHearsNoLeader, arguments};

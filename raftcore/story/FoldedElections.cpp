@@ -50,7 +50,10 @@ Steps withoutAttempts(const Steps& steps) {
     bool isWonLater = false;
     for (std::size_t i = steps.size(); i-- > 0;) {
         const StoryStep& step = steps[i];
-        const bool isAttempt = (step.kind == StoryKind::election && step.text.source != kTakesOverLate) ||
+        // A transfer that has had to wait would otherwise look like an election that deposes the leader.
+        const bool hasWaited = step.text.source == kTakesOverLate ||
+                               (step.text.source == kTakesOver && i > 0 && steps[i - 1].kind == StoryKind::caughtUp);
+        const bool isAttempt = (step.kind == StoryKind::election && !hasWaited) ||
                                (step.kind == StoryKind::noWinner && !isRefusedForItsLog(step));
         const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == StoryKind::action;
         const bool failsByHand = step.kind == StoryKind::noWinner && hasTimeoutByHand(StepRun(steps).first(i));

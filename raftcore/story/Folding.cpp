@@ -496,7 +496,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
 /// Whether a step ends something, so that it is a better end than a list of who leads and who is stopped.
 static bool isConclusion(const StoryStep& step) {
     return step.kind == Kind::committed || step.kind == Kind::caughtUp || step.kind == Kind::lost ||
-           step.kind == Kind::read || step.text.source == kChangeCommitted ||
+           step.kind == Kind::read || step.text.source == kChangeCommitted || step.text.source == kLearnsCommits ||
            (step.kind == Kind::stuck && step.text.source == kSent);
 }
 
@@ -520,9 +520,10 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     const auto endsRule = [](const StoryStep& each) {
         return each.kind == Kind::leader || says(each.text, kCannotCommit) || says(each.text, kNoLongerHears);
     };
-    // After a catch-up, it would read as the lesson of a run in which nobody has doubted the leader.
-    if (steps.back().kind == Kind::standing && fault != steps.end() && std::none_of(fault, steps.end(), endsRule) &&
-        isSettled(end) && prospectOf(end) == Prospect::leaderHasMajority)
+    // After a catch-up or a recovery, it would read as the lesson of a run in which nobody has doubted the leader.
+    const bool hasRecovered = steps.size() > 1 && steps[steps.size() - 2].text.source == kLearnsCommits;
+    if (steps.back().kind == Kind::standing && !hasRecovered && fault != steps.end() &&
+        std::none_of(fault, steps.end(), endsRule) && isSettled(end) && prospectOf(end) == Prospect::leaderHasMajority)
         return QT_TRANSLATE_NOOP("text", "No new leader was needed.");
     return {};
 }

@@ -157,17 +157,18 @@ void Followers::followRestart(const Telling& telling) {
     Index& applied = pasts_[state.id].applied;
     const bool isRestart = telling.event.action && telling.event.action->is<action::Restart>();
     if (isRestart && knownLeader(cluster) != 0 && telling.isSound && applied > 0 &&
-        applied == state.persistent.log.lastIndex() && state.persistent.log.hash() == cluster.committed().hash() &&
+        applied == state.persistent.log.lastIndex() && endAlike(state.persistent.log, cluster.committed()) &&
         !std::exchange(isRestartFollowed_, true))
         restarted_ = state.id;
     const Index before = std::exchange(applied, std::max(applied, state.lastApplied));
-    if (state.id != restarted_ || telling.sender() == 0 || state.commitIndex == 0)
+    const Index base = state.persistent.log.baseIndex();
+    if (state.id != restarted_ || telling.sender() == 0 || state.commitIndex <= base)
         return;
     restarted_ = 0;
-    const std::vector<IndexedEntry> commands =
-        state.commitIndex == state.persistent.log.lastIndex() && state.commitIndex <= std::min(before, kMostNamed)
-            ? commandsFrom(state.persistent.log, 1)
-            : std::vector<IndexedEntry>();
+    const std::vector<IndexedEntry> commands = state.commitIndex == state.persistent.log.lastIndex() &&
+                                                       state.commitIndex <= std::min(before, base + kMostNamed)
+                                                   ? commandsFrom(state.persistent.log, base + 1)
+                                                   : std::vector<IndexedEntry>();
     if (!commands.empty() && !repairOf(state.id).isBehind && !telling.reason(Reason::entriesAppended))
         telling.tellOfHost(StoryKind::detail, kLearnsCommits,
                            {cluster.nameOf(telling.sender()), commandNames(commands)});
@@ -202,14 +203,12 @@ void Followers::followReturn(const Telling& telling) {
 /// `names` are those of the leader and the follower.
 static Text searchText(const Because& stepBack, bool isSecond, Index first, const std::vector<std::string>& names) {
     Text text(stepBack.reason == Reason::nextSkippedBack
-                  ? QT_TRANSLATE_NOOP(
-                        "text", "%1 looks for the last entry that it shares with %2, and goes back by whole terms.")
-                  : QT_TRANSLATE_NOOP(
-                        "text", "%1 looks for the last entry that it shares with %2, and goes back entry by entry."),
+                  ? QT_TRANSLATE_NOOP("text", "%1 goes back by whole terms, until the log of %2 matches.")
+                  : QT_TRANSLATE_NOOP("text", "%1 goes back entry by entry, until the log of %2 matches."),
               names);
     addSentences(text,
-                 {isSecond ? QT_TRANSLATE_NOOP("text", "After two refusals, it tries from index %1 instead of %2.")
-                           : QT_TRANSLATE_NOOP("text", "After a refusal, it tries from index %1 instead of %2."),
+                 {isSecond ? QT_TRANSLATE_NOOP("text", "It had guessed index %2, and tries %1 after two refusals.")
+                           : QT_TRANSLATE_NOOP("text", "It had guessed index %2, and tries %1 after a refusal."),
                   {number(stepBack.values[of::PeerIndex::after]),
                    number(isSecond ? first : stepBack.values[of::PeerIndex::before])}});
     return text;

@@ -109,6 +109,8 @@ inline constexpr const char* kRejoinsQuietly =
 inline constexpr const char* kRefusesWithoutLeader = QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses.");
 inline constexpr const char* kLearnsCommits =
     QT_TRANSLATE_NOOP("text", "%1 hears from %2 how much is committed, and applies %3 again.");
+inline constexpr const char* kStartsFromSnapshot =
+    QT_TRANSLATE_NOOP("text", "%1 takes its state and the list of voters from its snapshot.");
 inline constexpr const char* kLedBefore = QT_TRANSLATE_NOOP(
     "text", "%1 comes back as a follower. Its disk has kept term, vote and log, but not its role or its commit index.");
 inline constexpr const char* kIsStillInTerm =
@@ -120,9 +122,12 @@ inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears 
 inline constexpr const char* kHearsOfTermFrom =
     QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from %3, and steps down.");
 inline constexpr const char* kIsRefusedForTerm =
-    QT_TRANSLATE_NOOP("text", "%1 learns of term %2 from an answer of %3, and steps down.");
+    QT_TRANSLATE_NOOP("text", "%3 rejects a message of %1, because term %2 has begun. %1 steps down.");
 inline constexpr const char* kTakesOverLate =
     QT_TRANSLATE_NOOP("text", "Only now does %1 get the request to take over, and so it asks for votes in term %2.");
+inline constexpr const char* kTakesOver =
+    QT_TRANSLATE_NOOP("text", "%1 is told to take over, and asks for votes in term %2.");
+inline constexpr const char* kCatchesUpFirst = QT_TRANSLATE_NOOP("text", "%1 must catch up first.");
 inline constexpr const char* kSameLogs = QT_TRANSLATE_NOOP("text", "All servers have the same log.");
 inline constexpr const char* kIsShutDown = QT_TRANSLATE_NOOP("text", "%1 is shut down.");
 inline constexpr const char* kHearsOfTermLate =

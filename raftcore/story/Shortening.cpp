@@ -59,6 +59,8 @@ static int importanceOf(const StoryStep& step) {
     if (step.text.source == kAsksThoughRemoved || step.text.source == kOfEarlierTerm ||
         step.text.source == kTakesOverLate || says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);
+    if (step.text.source == kTakesOver)
+        return importanceOf(Kind::read);
     // Such a rule is at work only because somebody has set it up.
     if (step.kind == Kind::detail && step.text.source != kOldLeaderRefused)
         return importanceOf(Kind::read);

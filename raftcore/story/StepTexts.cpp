@@ -171,7 +171,8 @@ Text shortestTextOf(const StoryStep& step) {
     if (step.kind == Kind::committed && text.source == kSent)
         return step.text.next.front();
     if (step.kind == Kind::committed || text.source == kHeldUnheard || text.source == kRivalGivesUp ||
-        text.source == kTakesOverLate || text.source == kTransferTimesOut || tellsVotesForStopped(text))
+        text.source == kTakesOver || text.source == kTakesOverLate || text.source == kTransferTimesOut ||
+        tellsVotesForStopped(text))
         return text;
     if (isRefusedForItsLog(step))
         return shortRefusalOf(step);
@@ -214,7 +215,7 @@ Text shortestTextOf(const StoryStep& step) {
         if (((each.source == kLearnerDoesNotCount || each.source == kLearnersDoNotCount) && !hasMajorityAgain) ||
             each.source == kBackInTime || each.source == kBackTooLate || each.source == kIsStillCutOff ||
             each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort ||
-            each.source == kHasNoAnswer || each.source == kHeldUnknown)
+            each.source == kHasNoAnswer || each.source == kHeldUnknown || each.source == kCatchesUpFirst)
             addSentences(text, each);
     }
     return text;

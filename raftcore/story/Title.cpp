@@ -290,6 +290,8 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "When a server loses its disk");
     if (run.says(story::kDiskForgets))
         return QT_TRANSLATE_NOOP("text", "When a disk forgets what it has written");
+    if (run.mentions(story::kStartsFromSnapshot) && !run.has(StoryKind::caughtUp))
+        return QT_TRANSLATE_NOOP("text", "A server restarts from its snapshot");
     if (isAboutRestart(run))
         return QT_TRANSLATE_NOOP("text", "A restarted server must learn again what is committed");
     // Raft has kept its promises then. It is the client that has asked for less.
@@ -314,6 +316,8 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
     });
     if (redirects > (faults > 0 || run.says(story::kTransfers) ? 1 : 0) && !run.has(StoryKind::read))
         return QT_TRANSLATE_NOOP("text", "Only the leader takes commands");
+    if (run.mentions(story::kCatchesUpFirst) && run.says(story::kTakesOver) && !givesUpTransfer(run))
+        return QT_TRANSLATE_NOOP("text", "A leader hands over only to a server that has caught up");
     if (run.says(story::kTransfers) && run.says(story::kIsShutDown))
         return QT_TRANSLATE_NOOP("text", "A leader hands over before it is shut down");
     // One fault makes a handover fail. With others, it is only how the run begins.
@@ -346,6 +350,8 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "A log's last term matters more than its length");
     if (run.has(StoryKind::lost))
         return QT_TRANSLATE_NOOP("text", "What is not committed can be lost");
+    if (const auto search = run.first(StoryKind::repair); search != run.steps.end() && !search->isMinor)
+        return QT_TRANSLATE_NOOP("text", "A leader goes back until a follower's log matches");
     return {};
 }
 
@@ -464,9 +470,7 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
         return titleOfOneTerm(run);
     if (Text title = titleOfChange({leading, nextLeader}); !title.empty())
         return title;
-    return run.follows(nextLeader, StoryKind::repair)
-               ? QT_TRANSLATE_NOOP("text", "A new leader repairs a follower's log")
-               : titleOfFaults(actions);
+    return titleOfFaults(actions);
 }
 
 Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {

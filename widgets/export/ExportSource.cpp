@@ -96,7 +96,7 @@ bool ExportSource::suitsRows() const {
     // A log is longest in the end, or just before it loses entries.
     std::optional<raft::EventIndex> moment = to_;
     for (int i = 0; i <= kMostDeletions && moment && *moment >= from_; ++i) {
-        if (outgrowsRing(history.stateAfter(*moment)))
+        if (isAboutNextIndex_ || outgrowsRing(history.stateAfter(*moment)))
             return true;
         moment = history.previous(*moment, {raft::mark::kDeleted});
     }
@@ -220,6 +220,10 @@ void ExportSource::takeView() {
     const scene::RunView view = scene::readView(scenario_.view, timeline_.present());
     places_ = view.places;
     const bool wantsTable = settings_.parts && settings_.parts->contains(scene::Part::logs);
+    if (settings_.endsOnOutcome && tellsOwnStory() && to_ - from_ <= raft::StoryBook::kLookBack)
+        isAboutNextIndex_ = std::ranges::any_of(raft::storyOf(timeline_, branch_, from_, to_), [](const auto& each) {
+            return each.kind == raft::StoryKind::repair && !each.isMinor;
+        });
     const bool wantsRows = view.layout == scene::Layout::ring && !settings_.parts && from_ < to_ && tellsOwnStory() &&
                            places_.empty() && suitsRows();
     layout_ = settings_.layout.value_or(wantsTable  ? scene::Layout::ring
@@ -260,7 +264,13 @@ void ExportSource::goOnToOutcome() {
     const bool hasCommitted =
         raft::story::prospectOf(end) == raft::story::Prospect::leaderHasMajority &&
         history.previous(to_, {raft::mark::kCommit}) > history.previous(to_, {raft::mark::kAction});
-    int leaders = raft::story::isSettled(end) || hasRefusedCandidate(end) || hasCommitted ? 0 : 1;
+    // An edit takes the run to its step, and must not bring a further election into the list.
+    const raft::Bookmark* caption = timeline_.tree().bookmarkAt(moment(to_));
+    const bool isEdited = tickAt(moment(to_)) || (caption && caption->events == to_);
+    const bool hasItsElection =
+        isEdited && history.previous(to_, {raft::mark::kLeader}) >
+                        history.previous(to_, {raft::mark::kElection | raft::mark::kStepDown | raft::mark::kAction});
+    int leaders = raft::story::isSettled(end) || hasRefusedCandidate(end) || hasCommitted || hasItsElection ? 0 : 1;
     for (const raft::StoryStep& step : future.steps) {
         const bool beginsElection = step.kind == Kind::election || step.kind == Kind::leader ||
                                     step.text.source == raft::story::kAsksThoughRemoved;
@@ -389,6 +399,7 @@ scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usu
     look.options.layout = layout_;
     look.options.rowOrder = rowOrder_;
     look.options.showKeys = isAboutValues();
+    look.options.lesson.details.nextIndex = isAboutNextIndex_;
     look.options.isOfStory = settings_.endsOnOutcome && tellsOwnStory();
     // The story hardly speaks of applying, so that mark would mostly go unexplained.
     look.options.showsApplied = !settings_.endsOnOutcome || !tellsOwnStory() || settings_.parts;
@@ -411,6 +422,8 @@ scene::SlideSurvey ExportSource::survey() const {
     scene::SlideSurvey survey(timeline_, pictureMeasure(), pictureWords());
     if (isAboutValues())
         survey.showValues();
+    if (isAboutNextIndex_)
+        survey.keepRoomForIndex();
     return survey;
 }
 

@@ -163,6 +163,8 @@ private:
     raft::BranchId branch_ = raft::kMainBranch;
     std::string proposedTitle_;
     bool showsAll_ = false;
+    /// Whether the story tells how a leader searches a follower's log. That needs indexes, and so rows.
+    bool isAboutNextIndex_ = false;
     ExportedSteps ownCaptions_;
     ExportedSteps steps_;
     /// What the pictures of a series need, once the first has been made.

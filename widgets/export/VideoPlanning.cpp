@@ -123,10 +123,10 @@ void proposeTold(ExportSource& source, const std::vector<scene::ScriptStep>& tol
         if (listed == steps.end() || listed->moment != moment)
             listed = steps.insert(listed, {.moment = moment, .text = {}, .tick = source.tickAt(moment)});
         listed->isProposed = true;
-        // An author can edit the caption, and sees which words the video has on the way to it.
-        if (listed->isCaption && listed->isOfStory && !each.text.before.empty())
-            listed->textAfterActions = std::exchange(listed->text, each.text.whole());
-        else if (!listed->isCaption)
+        // The list also has the words on the way to a step, but an author's text does not replace them.
+        if (!each.text.before.empty())
+            listed->textAfterActions = listed->isCaption ? listed->text : each.text.main;
+        if (!listed->isCaption || !each.text.before.empty())
             listed->text = each.text.whole();
     }
 }

@@ -435,7 +435,7 @@ TEST_F(ActedScenes, NoLogGrowsUnderTheTextThatItDoesNotMatch) {
     const auto isGrowing = [](const raft::Cluster& then) { return then.server(5).persistent.log.lastIndex() == 1; };
     const std::set<std::string> shown = textsWhile(isGrowing);
     EXPECT_FALSE(shown.empty() || has({shown.begin(), shown.end()}, "does not match"));
-    EXPECT_TRUE(has(texts(StepsFor::figure), "instead of")) << raft::listOf(texts(StepsFor::figure), "\n");
+    EXPECT_TRUE(has(texts(StepsFor::figure), "had guessed index")) << raft::listOf(texts(StepsFor::figure), "\n");
 }
 
 TEST_F(ActedScenes, TheEndSaysThatTheLeaderHasOutlastedAFault) {

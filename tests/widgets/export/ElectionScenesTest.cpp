@@ -219,8 +219,8 @@ TEST_F(ElectionScenes, ANewLeadersSearchCountsAndShowsItsRefusals) {
            {"event": 65, "time": 734491, "do": "stop", "server": 3},
            {"event": 69, "time": 784595, "do": "restart", "server": 1})",
         96, 3);
-    EXPECT_EQ(source_->title(), "A new leader repairs a follower's log");
-    EXPECT_TRUE(has(texts(), "After two refusals, it tries from index 1 instead of 3."));
+    EXPECT_EQ(source_->title(), "A leader goes back until a follower's log matches");
+    EXPECT_TRUE(has(texts(), "It had guessed index 3, and tries 1 after two refusals."));
     const auto isRefused = [](const raft::Cluster& then) {
         return std::ranges::any_of(then.inFlight(),
                                    [](const raft::InFlight& each) { return each.message->isDenial(); });

@@ -604,7 +604,7 @@ TEST_F(StepsOfExports, AnElectionThatIsUnderWayAtACommandIsToldFirst) {
              .value());
     for (const Texts& told : {texts(), textsOfGif()}) {
         EXPECT_TRUE(has(told, "S4 hears from no leader")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "S4 learns of term 3 from an answer of S2")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S2 rejects a message of S4, because term 3 has begun.")) << raft::listOf(told, "\n");
     }
 }
 

@@ -268,8 +268,8 @@ TEST_F(LongerScenes, AnEntryThatNothingReplacesIsSaidToStay) {
            {"event": 98, "time": 926044, "do": "restart", "server": 3},
            {"event": 115, "time": 1087081, "do": "submit", "server": "leader", "command": "set seat cy"})",
         138, 3);
-    EXPECT_TRUE(has({stepWith("steps down").text}, "It keeps seat=bob"));
-    EXPECT_TRUE(has({stepWith("S3 restarts").text}, "It keeps seat=bob"));
+    EXPECT_TRUE(has({stepWith("steps down").text}, "keeps seat=bob"));
+    EXPECT_TRUE(has({stepWith("S3 restarts").text}, "keeps seat=bob"));
 }
 
 TEST_F(LongerScenes, ARestartBehindAPartitionIsToldOnce) {

@@ -109,6 +109,35 @@ void readBlockades(const raft::Network& network, ServerFact& fact) {
     }
 }
 
+bool isVoteShown(const Frame& frame, const raft::Host& host) {
+    const raft::ServerState& state = host.server.state();
+    const raft::ServerId votedFor = state.persistent.votedFor;
+    const raft::Host* chosen = frame.cluster.findHost(votedFor);
+    // A vote for a candidate that has crashed is spent all the same.
+    const auto isWastedVote = [&](const raft::InFlight& each) {
+        return each.message->kind() == raft::MessageKind::requestVoteReply && each.message->to == votedFor;
+    };
+    const auto& flights = frame.cluster.inFlight();
+    const bool isUndecided =
+        chosen && state.leader == 0 &&
+        (chosen->server.state().role == raft::Role::candidate ||
+         (frame.options.isRecording && chosen->stopped && std::any_of(flights.begin(), flights.end(), isWastedVote)));
+    // That vote is why a late candidate gets none. After a restart, it must not seem lost until such a one asks.
+    const auto mayAskForVote = [&state](const raft::Host& each) {
+        const raft::ServerState& other = each.server.state();
+        const bool isAsking =
+            other.role == raft::Role::candidate && other.persistent.currentTerm == state.persistent.currentTerm;
+        const bool mayAsk = state.leader == 0 && other.persistent.currentTerm + 1 == state.persistent.currentTerm;
+        return !each.stopped && (isAsking || mayAsk);
+    };
+    const bool isContested = frame.options.isRecording && state.role == raft::Role::follower && votedFor != host.id() &&
+                             std::any_of(frame.cluster.hosts().begin(), frame.cluster.hosts().end(), mayAskForVote);
+    // Beside a text that names the winner's voters, a vote that is still on its way would seem to be forgotten.
+    const bool isUncounted =
+        frame.options.isOfStory && votedFor == frame.victory.winner && !frame.victory.granted.contains(host.id());
+    return ((isUndecided || isContested || frame.victory.winner != 0) && !isUncounted) || wantedDetails(frame).votes;
+}
+
 ServerFact serverFact(const Frame& frame, const Members& members, const raft::Host& host, raft::Time time) {
     const raft::ServerState& state = host.server.state();
     ServerFact fact;
@@ -123,28 +152,7 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     fact.votedFor = state.persistent.votedFor;
     if (fact.votedFor != 0)
         fact.votedForName = frame.cluster.nameOf(fact.votedFor);
-    const raft::Host* chosen = frame.cluster.findHost(fact.votedFor);
-    // A vote for a candidate that has crashed is spent all the same.
-    const bool isUndecided =
-        chosen && state.leader == 0 &&
-        (chosen->server.state().role == raft::Role::candidate ||
-         (frame.options.isRecording && chosen->stopped && state.persistent.log.lastTerm() < fact.term));
-    // That vote is why a late candidate gets none. After a restart, it must not seem lost until such a one asks.
-    const auto mayAskForVote = [&state](const raft::Host& each) {
-        const raft::ServerState& other = each.server.state();
-        const bool isAsking =
-            other.role == raft::Role::candidate && other.persistent.currentTerm == state.persistent.currentTerm;
-        const bool mayAsk = state.leader == 0 && other.persistent.currentTerm + 1 == state.persistent.currentTerm;
-        return !each.stopped && (isAsking || mayAsk);
-    };
-    const bool isContested = frame.options.isRecording && state.role == raft::Role::follower &&
-                             fact.votedFor != host.id() &&
-                             std::any_of(frame.cluster.hosts().begin(), frame.cluster.hosts().end(), mayAskForVote);
-    // Beside a text that names the winner's voters, a vote that is still on its way would seem to be forgotten.
-    const bool isUncounted =
-        frame.options.isOfStory && fact.votedFor == frame.victory.winner && !frame.victory.granted.contains(fact.id);
-    fact.isVoteShown =
-        ((isUndecided || isContested || frame.victory.winner != 0) && !isUncounted) || wantedDetails(frame).votes;
+    fact.isVoteShown = isVoteShown(frame, host);
     fact.votes = votesOf(state, frame.victory);
     fact.hasNumberedMarks = !frame.options.presentation;
     fact.hasNumberedWitnesses = fact.hasNumberedMarks && !frame.options.isRecording;

@@ -26,6 +26,8 @@ public:
 
     /// The moments that are added from now on show the servers' values.
     void showValues() { showsValues_ = true; }
+    /// Rows will have one value such as nextIndex beside each log.
+    void keepRoomForIndex() { needs_.room.indexes = std::max(needs_.room.indexes, 1); }
     /// The moments between two numbers of events. Of very many, it takes a sample.
     void addStretch(raft::BranchId branch, raft::EventIndex from, raft::EventIndex to);
     void addCaption(const std::string& caption) { addText(captionText(caption)); }

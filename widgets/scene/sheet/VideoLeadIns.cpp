@@ -44,7 +44,10 @@ static void addCatchingUp(const raft::Timeline& timeline, raft::EventIndex from,
             continue;
         const raft::Text text(QT_TRANSLATE_NOOP("text", "%1 gets the missing entries in order."),
                               {cursor.cluster().nameOf(follower)});
-        return texts.push_back({event + 1, words.say(text), true});
+        // Without its messages, the entries would come from nowhere.
+        const raft::Text brief(QT_TRANSLATE_NOOP("text", "The entries follow."));
+        return texts.push_back(
+            {.events = event + 1, .text = words.say(text), .isAside = true, .brief = words.say(brief)});
     }
 }
 

@@ -67,13 +67,11 @@ public:
     /// The first message that each broken link swallows shows what the fault means. A reply needs its request.
     void noteSwallowed(const raft::EventRecord& record, const raft::Message& lost) {
         const raft::EventRecord sending = history_.record(record.cause);
-        const auto place = firstNewsFrom(found_.events, sending.index);
-        const bool isSendingShown = place != found_.events.end() && place->event == sending.index;
         // A request that is shown would seem to get no reply at all.
-        if (!seen_.insert({record.kind, lost.from, lost.to}).second && !(lost.isReply() && isSendingShown))
+        if (!seen_.insert({record.kind, lost.from, lost.to}).second && !(lost.isReply() && isShown(sending.index)))
             return note(record, false, true);
-        if (lost.isReply() && sending.kind == raft::EventKind::deliver && sending.index >= from_ && !isSendingShown)
-            found_.events.insert(place, {sending.index, history_.record(sending.cause).time, sending.time});
+        if (lost.isReply())
+            addRequest(sending);
         found_.events.push_back({record.index, sending.time, record.time});
     }
 
@@ -92,6 +90,9 @@ public:
         const bool isInteresting = (record.marks & raft::mark::kInteresting) != 0;
         const bool isFirst = isMessage && isInteresting && !isNeverNews &&
                              seen_.insert({record.kind, sending.server, record.server}).second;
+        // Each try of a leader's search looks like the one before, but its answer would come from nowhere.
+        if (isOfSteps_ && isMessage && hasChanged && (record.marks & raft::mark::kCommit) == 0)
+            addRequest(sending);
         if (isAction || hasChanged || isFirst || (record.marks & raft::mark::kAnswer) != 0)
             found_.events.push_back({record.index, sending.time, record.time});
         // A new leader would seem to leave out the servers that have heard of it in some other way.
@@ -106,6 +107,18 @@ public:
     }
 
 private:
+    [[nodiscard]] bool isShown(raft::EventIndex event) const {
+        const auto place = firstNewsFrom(found_.events, event);
+        return place != found_.events.end() && place->event == event;
+    }
+    /// Shows the message that has arrived in the event that sends an answer.
+    void addRequest(const raft::EventRecord& sending) {
+        if (sending.kind == raft::EventKind::deliver && sending.cause < sending.index && sending.index >= from_ &&
+            !isShown(sending.index))
+            found_.events.insert(firstNewsFrom(found_.events, sending.index),
+                                 {sending.index, history_.record(sending.cause).time, sending.time});
+    }
+
     const raft::BranchHistory& history_;
     raft::EventIndex from_;
     bool isOfSteps_;

@@ -213,7 +213,8 @@ private:
             text = step.has(Cut::explanation) ? step.parts.shortest
                    : step.parts.brief.empty() ? text
                                               : step.parts.brief;
-        // An author's words may only be true in the end. Those before them are the program's, and do not stay.
+        // An author's words may only be true in the end, so those before them are the program's. A leader's stepping
+        // down is a part of the text that the author has replaced.
         std::string before;
         bool isShown = false;
         for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
@@ -224,7 +225,7 @@ private:
                 before = goesOn ? before : raft::sideBySide(before, each.brief);
             } else if (each.isAside && step.has(Cut::aside) && !beats_.empty()) {
                 beats_.back().until = std::min(beats_.back().until, each.events - 1);
-            } else if (each.text == text) {
+            } else if (each.text == text || (step.isReworded && each.text == step.parts.stepDown)) {
                 beats_.push_back(
                     {each.events, {text, {}, earlier}, ends_.at(each.events), std::exchange(isShown, true)});
             } else {

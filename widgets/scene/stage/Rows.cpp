@@ -177,7 +177,9 @@ private:
             for (const char* exact : {QT_TRANSLATE_NOOP("text", "committed, unless dashed"),
                                       QT_TRANSLATE_NOOP("text", "committed, except dashed entries")}) {
                 // In a figure, nothing stands above the lanes.
-                if (fits(canvas_.words.say(exact), font, right - (facts_.hasArrows ? layout_.area.x : rows_.labels.x)))
+                if (fits(canvas_.words.say(exact), font,
+                         right - (facts_.hasArrows ? layout_.area.x : rows_.labels.x)) ||
+                    (frame_.isFigure() && fits(canvas_.words.say(exact), font, layout_.area.width)))
                     text = canvas_.words.say(exact);
             }
         }
@@ -187,7 +189,9 @@ private:
         words_.show({Subject::committed, 0, 0, 0});
         words_.polyline({{left, low}, {left, y}, {right, y}, {right, low}}, {theme_.ink, 1.8, {}});
         // Above a short bracket, the word reaches out to the left, where there is no entry that it could be taken for.
-        const Rect place{std::min(right - width, (left + right - width) / 2), y - 1.2 * font.size, width, font.size};
+        Rect place{std::min(right - width, (left + right - width) / 2), y - 1.2 * font.size, width, font.size};
+        if (frame_.isFigure())
+            place.x = std::max(place.x, layout_.area.x);
         const auto isInTheWay = [&place](const ClientSeat& client) { return client.place.intersects(place); };
         if (place.x >= 0 && std::none_of(layout_.clients.begin(), layout_.clients.end(), isInTheWay))
             words_.centeredText(place.center(), text, font, theme_.ink);

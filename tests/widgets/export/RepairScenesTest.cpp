@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/widgets/export/ActedScenes.h"
+
+// A server that comes back is seen to get what it lacks, message by message.
+
+namespace raftarium {
+
+class RepairScenes : public ActedScenes {
+protected:
+    RepairScenes() { settings_.endsOnOutcome = true; }
+
+    void actSearch() {
+        act(R"({"event": 22, "time": 352021, "do": "stop", "server": 1},
+               {"event": 28, "time": 403268, "do": "submit", "server": "leader", "command": "set x 1"},
+               {"event": 42, "time": 502831, "do": "submit", "server": "leader", "command": "set y 2"},
+               {"event": 61, "time": 696208, "do": "timeout", "server": 2},
+               {"event": 87, "time": 942971, "do": "restart", "server": 1})",
+            133);
+    }
+};
+
+TEST_F(RepairScenes, AVideoShowsEachTryOfASearchAndEachEntry) {
+    actSearch();
+    const scene::VideoScript video = gif();
+    // The events in which the leader sends them.
+    for (const raft::EventIndex sending : {88U, 91U, 94U, 99U})
+        EXPECT_FALSE(video.hidden.contains({sending, 1})) << sending;
+}
+
+TEST_F(RepairScenes, ASearchHasItsTitleAndItsIndexes) {
+    actSearch();
+    EXPECT_EQ(source_->title(), "A leader goes back until a follower's log matches");
+    EXPECT_TRUE(source_->look({960, 540}, {scene::Part::stage}).options.hasRows());
+    EXPECT_TRUE(has(wordsOfFigure(), "nextIndex 3"));
+}
+
+TEST_F(RepairScenes, ARestartFromASnapshotEndsWithTheReplay) {
+    act(R"({"event": 20, "time": 340955, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 38, "time": 438354, "do": "submit", "server": "leader", "command": "set x 2"},
+           {"event": 64, "time": 599412, "do": "setOptions", "snapshots": {"everyEntries": 0, "chunkBytes": 1000}},
+           {"event": 65, "time": 599412, "do": "snapshot", "server": 1},
+           {"event": 78, "time": 737069, "do": "submit", "server": "leader", "command": "set y 3"},
+           {"event": 106, "time": 934494, "do": "stop", "server": 1},
+           {"event": 120, "time": 1097498, "do": "restart", "server": 1})",
+        156);
+    EXPECT_EQ(source_->title(), "A server restarts from its snapshot");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has({told.back()}, "applies y=3 again")) << raft::listOf(told, "\n");
+}
+
+TEST_F(RepairScenes, ATransferSaysThatItWaitsForTheCatchUp) {
+    act(R"({"event": 34, "time": 475953, "do": "stop", "server": 1},
+           {"event": 43, "time": 560468, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 60, "time": 701649, "do": "submit", "server": "leader", "command": "set x 2"},
+           {"event": 77, "time": 855257, "do": "restart", "server": 1},
+           {"event": 78, "time": 855257, "do": "setOptions", "leadershipTransfer": true},
+           {"event": 79, "time": 855257, "do": "transfer", "to": 1})",
+        146);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "S1 must catch up first.")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "is told to take over")) << raft::listOf(told, "\n");
+    }
+}
+
+TEST_F(RepairScenes, AnUntickedLastStepBringsNoFurtherElection) {
+    const std::string actions = R"({"event": 33, "time": 459100, "do": "stop", "server": 1},
+        {"event": 39, "time": 513027, "do": "submit", "server": "leader", "command": "set x 1"},
+        {"event": 56, "time": 649591, "do": "setOptions", "jointConsensus": true},
+        {"event": 57, "time": 649591, "do": "changeConfiguration", "voters": [2, 3], "learners": [], "method": "joint"},
+        {"event": 95, "time": 1136421, "do": "restart", "server": 1})";
+    act(actions, 156);
+    const raft::Moment last = steps().back().moment;
+    ASSERT_GT(last.events, 156U);
+
+    // The window takes the run to a step that is edited.
+    act(actions, static_cast<int>(last.events));
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), last, false);
+    open(raft::withStory(run_, choice));
+
+    EXPECT_EQ(source_->to(), last.events);
+}
+
+TEST_F(RepairScenes, RestartedServersShowNoVoteForTheirStoppedLeader) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"do": "stop", "server": 3}, {"at": 320, "do": "restart", "server": 1})",
+        24);
+    static_cast<void>(
+        source_->picture(stepWith("S1 restarts").moment, source_->look({960, 540}, {scene::Part::stage}), true));
+    EXPECT_FALSE(scene::factsOf(source_->maker().frame()).find(1)->showsVote());
+}
+
+} // namespace raftarium
