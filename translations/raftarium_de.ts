@@ -32080,5 +32080,29 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The entries follow.</source>
         <translation>Die Einträge folgen.</translation>
     </message>
+    <message>
+        <source>%1 got %2 from another message meanwhile, and deletes nothing.</source>
+        <translation>%1 hat %2 inzwischen mit einer anderen Nachricht bekommen und löscht nichts.</translation>
+    </message>
+    <message>
+        <source>%1 ask for votes, but neither reaches a majority.</source>
+        <translation>%1 bitten um Stimmen, aber keiner von beiden erreicht eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>%1 runs, but its disk is full.</source>
+        <translation>%1 läuft, aber seine Platte ist voll.</translation>
+    </message>
+    <message>
+        <source>%1 run, but their disks are full.</source>
+        <translation>%1 laufen, aber ihre Platten sind voll.</translation>
+    </message>
+    <message>
+        <source>That leaves too few for a commit.</source>
+        <translation>Damit bleiben zu wenige für einen Commit.</translation>
+    </message>
+    <message>
+        <source>It lacks the old majority, too.</source>
+        <translation>Auch die alte Mehrheit fehlt ihm.</translation>
+    </message>
 </context>
 </TS>

@@ -32048,5 +32048,29 @@ Click to go to the event that wrote it.</source>
         <source>The entries follow.</source>
         <translation>条目随后送达。</translation>
     </message>
+    <message>
+        <source>%1 got %2 from another message meanwhile, and deletes nothing.</source>
+        <translation>%1 其间已从另一条消息得到 %2，因此什么也不删除。</translation>
+    </message>
+    <message>
+        <source>%1 ask for votes, but neither reaches a majority.</source>
+        <translation>%1 请求投票，但两者都联系不上多数派。</translation>
+    </message>
+    <message>
+        <source>%1 runs, but its disk is full.</source>
+        <translation>%1 在运行，但它的磁盘已满。</translation>
+    </message>
+    <message>
+        <source>%1 run, but their disks are full.</source>
+        <translation>%1 在运行，但它们的磁盘已满。</translation>
+    </message>
+    <message>
+        <source>That leaves too few for a commit.</source>
+        <translation>剩下的服务器不足以提交。</translation>
+    </message>
+    <message>
+        <source>It lacks the old majority, too.</source>
+        <translation>它也没有旧的多数派。</translation>
+    </message>
 </context>
 </TS>

@@ -56,6 +56,15 @@ Text textOf(const char* sentence, const Telling& telling) {
     return {sentence, {telling.name(), telling.sender() == 0 ? "" : telling.cluster.nameOf(telling.sender())}};
 }
 
+/// Names the last command in the log of the event's server, if it comes after these. They could seem to cut it off.
+Text newerEntryText(const Telling& telling, const std::vector<IndexedEntry>& carried) {
+    const Log& log = telling.state().persistent.log;
+    const Index last = log.lastIndex();
+    if (carried.empty() || last <= carried.back().index || !log.has(last) || !log.at(last).command())
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "The newer %1 stays in the log."), {commandNames({{last, log.at(last)}})}};
+}
+
 /// Why a timeout by hand has no effect; null if it has one.
 const char* idleTimeoutText(const Telling& telling) {
     if (telling.reason(Reason::electionLeftToOthers))
@@ -168,8 +177,14 @@ bool Details::tellArrival(const Telling& telling) {
                                    [&telling](const DetailText& each) { return telling.reason(each.reason); });
     const bool isHarmless = late != kLateTexts.end() && !telling.reason(Reason::ruleLeftOut) &&
                             !telling.reason(Reason::entriesAppended) && !telling.reason(Reason::entriesDeleted);
-    if (isHarmless)
+    const std::vector<IndexedEntry> carried = commandsIn(*event.message->message);
+    if (isHarmless && late->reason == Reason::entriesKnown && !carried.empty()) {
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 got %2 from another message meanwhile, and deletes nothing."),
+                            {telling.name(), commandNames(carried)}});
+        addSentences(text, newerEntryText(telling, carried));
+    } else if (isHarmless) {
         addSentences(text, textOf(late->text, telling));
+    }
     telling.tell(StoryKind::detail, std::move(text), {telling.host->id(), telling.sender()}).isMinor = !isHarmless;
     return true;
 }
@@ -191,10 +206,7 @@ bool Details::tellSecondCopy(const Telling& telling) {
         QT_TRANSLATE_NOOP("text",
                           "The second copy of %2 reaches %1. %1 has stored the first, so this one changes nothing."),
         {commandNames(carried)});
-    const Log& log = telling.state().persistent.log;
-    if (log.lastIndex() > carried.back().index && log.has(log.lastIndex()) && log.at(log.lastIndex()).command())
-        addSentences(step.text, {QT_TRANSLATE_NOOP("text", "The newer %1 stays in the log."),
-                                 {commandNames({{log.lastIndex(), log.at(log.lastIndex())}})}});
+    addSentences(step.text, newerEntryText(telling, carried));
     return true;
 }
 

@@ -125,7 +125,9 @@ Steps withFailuresAsOne(const Steps& steps, const Cluster& names) {
         ServerSet candidates;
         for (const StoryStep& step : run)
             candidates.insert(step.servers.front());
-        all.text = {QT_TRANSLATE_NOOP("text", "%1 ask for votes, but none of them reaches a majority."),
+        all.text = {candidates.size() == 2
+                        ? QT_TRANSLATE_NOOP("text", "%1 ask for votes, but neither reaches a majority.")
+                        : QT_TRANSLATE_NOOP("text", "%1 ask for votes, but none of them reaches a majority."),
                     {serverNames(candidates, names)}};
         addSentences(all.text, QT_TRANSLATE_NOOP("text", "Each new attempt raises their terms."));
         return all;

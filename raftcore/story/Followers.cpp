@@ -78,10 +78,14 @@ void Followers::tellLastMessage(const Telling& telling) {
 
 void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>& deleted) {
     const Event& event = telling.event;
-    // Whoever drops entries wants to see them sent again.
-    if (event.action && event.message && event.action->is<action::Drop>()) {
+    // Whoever drops or delays entries wants to see them sent again, unless a copy is on its way.
+    if (event.action && event.message && event.action->is<action::Drop, action::Delay>()) {
         const auto* request = std::get_if<AppendEntries>(&event.message->message->body);
-        if (request && !request->entries.empty())
+        const auto isCopy = [&event](const InFlight& each) {
+            return each.id != event.message->id && *each.message == *event.message->message;
+        };
+        const auto& flights = telling.cluster.inFlight();
+        if (request && !request->entries.empty() && std::none_of(flights.begin(), flights.end(), isCopy))
             markBehind(*telling.cluster.findHost(event.message->message->to));
     }
     if (!telling.host || telling.host->isGuest())

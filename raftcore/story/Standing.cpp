@@ -64,7 +64,25 @@ bool mayCommitNewEntries(const Cluster& cluster, ServerId leader) {
            (state.pendingChange || state.configurationIndex <= state.commitIndex || mayCommitAnything(cluster, leader));
 }
 
+/// Such a server looks healthy, so it would seem to be cut off. Empty if no running voter has a full disk.
+static Text fullDisksText(const Cluster& cluster, ServerId leader) {
+    ServerSet full;
+    for (const Host& host : cluster.hosts()) {
+        if (host.isActive() && host.diskState == DiskState::full &&
+            cluster.server(leader).configuration.isVoter(host.id()))
+            full.insert(host.id());
+    }
+    if (full.empty())
+        return {};
+    return counted(full.size(), QT_TRANSLATE_NOOP("text", "%1 runs, but its disk is full."),
+                   QT_TRANSLATE_NOOP("text", "%1 run, but their disks are full."), {serverNames(full, cluster)});
+}
+
 Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
+    if (Text full = fullDisksText(cluster, asker); !full.empty() && request == MessageKind::appendEntries) {
+        addSentences(full, QT_TRANSLATE_NOOP("text", "That leaves too few for a commit."));
+        return full;
+    }
     const Configuration& members = cluster.server(asker).configuration;
     const ServerSet reached = reachOf(cluster, asker, request);
     const auto share = [&](const char* sentence, const ServerSet& voters) {
@@ -79,9 +97,12 @@ Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
         return share(kReachesOnly, members.voters);
     if (members.outgoing.empty())
         return share(kHearsOnly, members.voters);
-    if (reached.intersection(members.voters).size() < members.votesNeeded())
-        return share(kLacksNewMajority, members.voters);
-    return share(kLacksOldMajority, members.outgoing);
+    if (reached.intersection(members.voters).size() >= members.votesNeeded())
+        return share(kLacksOldMajority, members.outgoing);
+    Text text = share(kLacksNewMajority, members.voters);
+    if (2 * reached.intersection(members.outgoing).size() <= members.outgoing.size())
+        addSentences(text, QT_TRANSLATE_NOOP("text", "It lacks the old majority, too."));
+    return text;
 }
 
 Prospect prospectOf(const Cluster& cluster) {
@@ -115,6 +136,7 @@ static Text powerlessText(const Cluster& cluster, ServerId leader, bool isFinal)
         return host.id() == leader ||
                (host.isActive() && explaining::passes(cluster, MessageKind::appendEntries, leader, host.id()));
     };
+    addSentences(text, fullDisksText(cluster, leader));
     if (std::all_of(cluster.hosts().begin(), cluster.hosts().end(), hears))
         addSentences(text, kHeartbeatsGoOn);
     return text;

@@ -285,8 +285,8 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     // The commit names the same commands.
     if (step.text.source == kHasCaughtUp && next.kind == Kind::committed && next.commands == step.commands)
         return {kCatchesUpInShort, step.text.arguments};
-    // Nothing else says what that entry is.
-    if (says(step.text, kNeedsBothMajorities))
+    // Nothing else says what that entry is. Between an action and its commit, that would bury both.
+    if (says(step.text, kNeedsBothMajorities) && !(step.isAction() && next.text.source == kChangeCommitted))
         return briefTextOf(step);
     Text text = shortestTextOf(step);
     if (text.empty())

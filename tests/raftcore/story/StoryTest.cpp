@@ -179,7 +179,7 @@ TEST_F(Story, NamesWhatAShippedScenarioIsAbout) {
         {"snapshot-for-a-late-server", "S3 installs the snapshot"},
         {"three-become-five", "It needs both majorities, but reaches only 1 of the 3 old voters."},
         {"deaf-leader", "It can count on the answers of only 1 of 3 servers."},
-        {"late-duplicate", "S2 has these entries already, and deletes nothing."},
+        {"late-duplicate", "from another message meanwhile, and deletes nothing."},
         {"vote-survives", "S2 refuses, because it has already given its vote"},
         {"exactly-once", "does not execute it again"},
         {"election-priority", "waits for a server with a higher priority"},

@@ -315,7 +315,7 @@ TEST_F(ActedScenes, CandidatesThatFailAlikeShareAStep) {
     act(R"({"at": 300, "do": "cut", "from": 1, "to": 2}, {"at": 400, "do": "stop", "server": 3},
            {"at": 1400, "do": "healAll"})",
         110);
-    EXPECT_TRUE(has(texts(), "S1 and S2 ask for votes, but none of them")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "S1 and S2 ask for votes, but neither")) << raft::listOf(texts(), "\n");
     EXPECT_FALSE(has(texts(), "cannot win"));
     EXPECT_TRUE(has(texts(), "The two running servers do not reach each other"));
 }

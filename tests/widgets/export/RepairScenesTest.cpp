@@ -48,6 +48,40 @@ TEST_F(RepairScenes, ARestartFromASnapshotEndsWithTheReplay) {
         EXPECT_TRUE(has({told.back()}, "applies y=3 again")) << raft::listOf(told, "\n");
 }
 
+TEST_F(RepairScenes, ADelayedEntryIsSaidToHaveBeenOvertaken) {
+    act(R"({"event": 17, "time": 305766, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 18, "time": 305766, "do": "delay", "id": 18, "by": 200},
+           {"event": 21, "time": 318376, "do": "submit", "server": "leader", "command": "set x 2"})",
+        85);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "S2 has caught up")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "got x=1 from another message meanwhile, and deletes nothing. The newer x=2 stays"));
+    }
+}
+
+TEST_F(RepairScenes, ThePictureOfAHealedLinkStillHasItsLinks) {
+    act(R"({"at": 300, "do": "cut", "from": 1, "to": 2}, {"at": 400, "do": "healAll"})", 40);
+    static_cast<void>(
+        source_->picture(stepWith("heals").moment, source_->look({960, 540}, {scene::Part::stage}), true));
+    EXPECT_TRUE(scene::factsOf(source_->maker().frame()).isAboutLinks);
+}
+
+TEST_F(RepairScenes, AFullDiskIsNamedAsTheReasonForAStall) {
+    act(R"({"at": 420, "do": "disk", "server": 1, "state": "full"}, {"at": 500, "do": "stop", "server": 2}, )" +
+            write(560, "x=1"),
+        60);
+    for (const char* step : {"S2 crashes", "A client sends"})
+        EXPECT_TRUE(has({stepWith(step).text}, "S1 runs, but its disk is full.")) << stepWith(step).text;
+}
+
+TEST_F(RepairScenes, AVideoShowsTheHeartbeatsOfARead) {
+    act(R"({"event": 23, "time": 355872, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 51, "time": 553879, "do": "read", "key": "x", "server": 3, "mode": "readIndex"})",
+        70, 3, R"({"readIndex": true})");
+    for (const raft::ServerId id : {1U, 2U})
+        EXPECT_FALSE(gif().hidden.contains({51, id})) << id;
+}
+
 TEST_F(RepairScenes, ATransferSaysThatItWaitsForTheCatchUp) {
     act(R"({"event": 34, "time": 475953, "do": "stop", "server": 1},
            {"event": 43, "time": 560468, "do": "submit", "server": "leader", "command": "set x 1"},

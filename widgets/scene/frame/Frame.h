@@ -232,6 +232,8 @@ struct Frame {
     } victory{};
     /// In a recording, the server whose commitIndex the last event has raised; otherwise 0.
     raft::ServerId committer = 0;
+    /// In a recording, whether the last event has healed single links, and not a partition.
+    bool healsLinks = false;
     /// See `MessageFact::towardsLoss`.
     double towardsLoss = 0;
     /// A figure has these instead of the messages in flight.

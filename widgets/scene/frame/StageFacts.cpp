@@ -556,6 +556,7 @@ StageFacts factsOf(const Frame& frame) {
     readLosses(frame, facts);
     readLinks(cluster, facts);
     readSides(cluster, facts);
+    facts.isAboutLinks = facts.sides.empty() && (frame.healsLinks || cluster.network().hasCuts());
     readCommitted(cluster, facts);
     facts.lost = lostFacts(frame);
     readBlocked(cluster.network(), facts);

@@ -280,6 +280,8 @@ struct StageFacts {
     bool quiet = false; ///< nothing is in flight, being written to disk or due now
     /// Whether this is a figure, whose messages are arrows from sender to receiver.
     bool hasArrows = false;
+    /// Whether a link is cut or has just been healed. Then it matters which ones work.
+    bool isAboutLinks = false;
 
     const ServerFact* find(raft::ServerId id) const;
     /// The position in `sides` of the side with this server; 0 if there are no sides.

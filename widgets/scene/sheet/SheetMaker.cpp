@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/sheet/SheetMaker.h"
 
+#include "raftcore/simulation/Parting.h"
 #include "widgets/scene/overtime/SpaceTime.h"
 #include "widgets/scene/panels/Sentence.h"
 #include "widgets/scene/sheet/SheetLogs.h"
@@ -181,6 +182,11 @@ void SheetMaker::leaveOut(Frame& frame) const {
     if (frame.options.isRecording && events > 0 &&
         (timeline_.history().record(events - 1).marks & raft::mark::kCommit) != 0)
         frame.committer = timeline_.history().record(events - 1).server;
+    if (frame.options.isRecording && events > 0 &&
+        (timeline_.history().record(events - 1).marks & raft::mark::kHeal) != 0) {
+        const raft::Cluster before = timeline_.history().stateAfter(events - 1);
+        frame.healsLinks = before.network().hasCuts() && raft::sidesOf(before.network(), before.servers()).size() == 1;
+    }
     // The words of one step must not change the pictures of later ones.
     if (const raft::Bookmark* last = timeline_.tree().bookmarkAt(timeline_.moment());
         frame.options.isOfStory && last && last->events < events)

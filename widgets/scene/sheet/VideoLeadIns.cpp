@@ -52,9 +52,8 @@ static void addCatchingUp(const raft::Timeline& timeline, raft::EventIndex from,
 }
 
 /// A red cross under the text of an election would be taken for a denied vote, so a repair is announced.
-/// If it is the outcome, some words of it stay however short the time is.
-static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex last, bool isOutcome,
-                      const Words& words, LeadIns& texts) {
+static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex last, const Words& words,
+                      LeadIns& texts) {
     raft::TimelineCursor cursor(timeline);
     std::optional<raft::EventIndex> first;
     raft::ServerId leader = 0;
@@ -79,12 +78,10 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         refusing.size(), QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
         QT_TRANSLATE_NOOP("text", "The logs of %1 do not match the leader's, so %2 tries an earlier index."),
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
-    // Without the repair, a heartbeat would seem to replace entries.
+    // Without the repair, a heartbeat would seem to bring or replace entries.
     const std::string brief =
-        isOutcome || firstMarked(timeline.history(), *first, last + 1, raft::mark::kDeleted)
-            ? words.say(raft::story::counted(refusing.size(), QT_TRANSLATE_NOOP("text", "%2 repairs the log of %1."),
-                                             QT_TRANSLATE_NOOP("text", "%2 repairs the logs of %1."), text.arguments))
-            : "";
+        words.say(raft::story::counted(refusing.size(), QT_TRANSLATE_NOOP("text", "%2 repairs the log of %1."),
+                                       QT_TRANSLATE_NOOP("text", "%2 repairs the logs of %1."), text.arguments));
     // A step that speaks of refusals has to show them.
     if (const raft::Event end = cursor.event(timeline.branch(), last);
         end.reason(raft::Reason::nextSteppedBack) || end.reason(raft::Reason::nextSkippedBack))
@@ -211,8 +208,7 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
              !rounds.empty() && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
         texts = textsOfRounds(history, rounds, from, deposes, words);
     else
-        addRepair(timeline, from, last, step.parts.keeping == raft::Keeping::longest && !history.actionAt(last), words,
-                  texts);
+        addRepair(timeline, from, last, words, texts);
     if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});
         stepDown && *stepDown >= from && !step.parts.stepDown.empty()) {
         // What follows it is told by the rest of the step.

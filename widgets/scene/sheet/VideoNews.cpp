@@ -93,7 +93,10 @@ public:
         // Each try of a leader's search looks like the one before, but its answer would come from nowhere.
         if (isOfSteps_ && isMessage && hasChanged && (record.marks & raft::mark::kCommit) == 0)
             addRequest(sending);
-        if (isAction || hasChanged || isFirst || (record.marks & raft::mark::kAnswer) != 0)
+        // The heartbeats of a read change nothing, but they are how it works.
+        const bool isSentByHand =
+            isOfSteps_ && record.kind == raft::EventKind::deliver && sending.kind == raft::EventKind::action;
+        if (isAction || hasChanged || isFirst || isSentByHand || (record.marks & raft::mark::kAnswer) != 0)
             found_.events.push_back({record.index, sending.time, record.time});
         // A new leader would seem to leave out the servers that have heard of it in some other way.
         else if (isMessage && (sending.marks & raft::mark::kLeader) == 0)

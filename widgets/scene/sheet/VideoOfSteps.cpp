@@ -241,20 +241,10 @@ private:
         told_.push_back(std::move(step));
     }
 
-    /// The heartbeat with which a repair begins would seem to bring the entries, if the video cuts from it to the end.
-    [[nodiscard]] bool beginsCutAside(raft::EventIndex event, const ScriptStep& step) const {
-        const LeadIns& leadIns = leadIns_[static_cast<std::size_t>(&step - steps_.data())];
-        return step.has(Cut::aside) && std::any_of(leadIns.begin(), leadIns.end(), [event](const LeadIn& each) {
-                   return each.isAside && each.brief.empty() && each.events == event + 1;
-               });
-    }
-
     /// False for what leads to a step that is cut or unticked. It must not play under the text before that step.
     [[nodiscard]] bool isPlayed(raft::EventIndex event) const {
         const auto next = std::partition_point(steps_.begin(), steps_.end(),
                                                [event](const ScriptStep& each) { return each.events <= event; });
-        if (next != steps_.end() && beginsCutAside(event, *next))
-            return false;
         const raft::EventIndex from = next == steps_.begin() ? plan_.from : std::prev(next)->events;
         const auto isAhead = [&](raft::EventIndex unticked) {
             return event < unticked && unticked < next->events && event >= beginningOf(history_, from, unticked);

@@ -131,7 +131,8 @@ const raft::Request* requestToShow(const Frame& frame) {
         const raft::Request& each = all[all.size() - back];
         const raft::EventIndex last = frame.cluster.eventCount() - 1;
         const bool isRead = each.command->kind == raft::CommandKind::get;
-        if ((each.endedIn == last || each.event == last) && frame.cluster.findHost(each.server) &&
+        const bool waits = each.status == raft::RequestStatus::waiting && frame.options.isOfStory;
+        if ((each.endedIn == last || each.event == last || waits) && frame.cluster.findHost(each.server) &&
             (isRead || each.status == raft::RequestStatus::refused))
             return &each;
     }

@@ -167,11 +167,9 @@ std::vector<Id> busyLinks(const StageFacts& facts) {
 
 void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layout, const Division& division) {
     const bool drawsAll = drawsPlainLinks(facts) && !layout.rows;
-    // Beside a cut link, it matters which ones still work. Only few lanes can be told apart.
+    // Only few lanes can be told apart.
     constexpr std::size_t kMostWithLanes = 4;
-    const auto isCut = [](const LinkFact& each) { return each.up.cut || each.down.cut; };
-    const bool drawsWholeLanes = facts.servers.size() <= kMostWithLanes && facts.sides.empty() &&
-                                 std::any_of(facts.links.begin(), facts.links.end(), isCut);
+    const bool drawsWholeLanes = facts.servers.size() <= kMostWithLanes && facts.isAboutLinks;
     std::vector<Point> signs;
     auto remarkable = facts.links.begin();
     const auto isNext = [&](raft::ServerId low, raft::ServerId high) {

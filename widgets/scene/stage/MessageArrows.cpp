@@ -187,7 +187,9 @@ std::vector<DrawnMessage> placeOnArrows(const std::vector<DrawnArrow>& arrows, c
         };
         // On a lane, only the upright part has room.
         const bool isOnLane = !layout.rows || std::abs(glyph.route.to.x - glyph.route.from.x) < 0.01;
-        return isOnLane && std::none_of(layout.seats.begin(), layout.seats.end(), coversSeat) &&
+        const bool coversFoot =
+            layout.rows && !layout.rows->foot.empty() && center.y + glyph.reach > layout.rows->foot.y;
+        return isOnLane && !coversFoot && std::none_of(layout.seats.begin(), layout.seats.end(), coversSeat) &&
                std::none_of(taken.begin(), taken.end(), coversPlace) &&
                std::none_of(placed.begin(), placed.end(), coversGlyph) &&
                std::none_of(arrows.begin(), arrows.end(), coversEnd);
