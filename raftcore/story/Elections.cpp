@@ -164,6 +164,9 @@ static void tellNoMajority(const Telling& telling, MessageKind request) {
             : kCannotWin,
         {telling.name(), number(telling.state().persistent.currentTerm)});
     addSentences(text, shortfallOf(telling.cluster, id, request));
+    if (const ServerSet& learners = telling.state().configuration.learners; !learners.empty())
+        addSentences(text, counted(learners.size(), kLearnerDoesNotCount, kLearnersDoNotCount,
+                                   {serverNames(learners, telling.cluster)}));
     if (hasMissedChange(telling))
         addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 has missed the change of members."), {telling.name()}});
     if (request == MessageKind::requestVote && telling.cluster.timing().electionTimers == TimerMode::automatic)

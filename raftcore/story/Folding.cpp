@@ -264,7 +264,7 @@ Steps withVotesForStoppedAsOne(const Steps& steps, const Cluster& names, const I
     };
     return mergedRuns(steps, continues, [&names](StepRun run) {
         StoryStep all = unionOf(run, Kind::detail);
-        all.text = {kVoteForStopped, {serverNames(serversOf(all), names), run.back().text.arguments[1]}};
+        all.text = {kSeveralVoteForStopped, {serverNames(serversOf(all), names), run.back().text.arguments[1]}};
         return all;
     });
 }

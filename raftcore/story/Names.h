@@ -102,7 +102,7 @@ inline constexpr const char* kRivalGivesUp =
     QT_TRANSLATE_NOOP("text", "%1 hears from the winner %2, and becomes a follower.");
 inline constexpr const char* kVotesForStopped =
     QT_TRANSLATE_NOOP("text", "%1 still votes for %2, but a stopped server counts no votes.");
-inline constexpr const char* kVoteForStopped =
+inline constexpr const char* kSeveralVoteForStopped =
     QT_TRANSLATE_NOOP("text", "%1 still vote for %2, but a stopped server counts no votes.");
 inline constexpr const char* kRejoinsQuietly =
     QT_TRANSLATE_NOOP("text", "%1 hears from the leader %2, and follows it without causing an election.");
@@ -220,7 +220,7 @@ inline bool tellsLastMessage(const Text& sentence) {
 }
 
 inline bool tellsVotesForStopped(const Text& sentence) {
-    return sentence.source == kVotesForStopped || sentence.source == kVoteForStopped;
+    return sentence.source == kVotesForStopped || sentence.source == kSeveralVoteForStopped;
 }
 
 inline bool namesOldLeaders(const Text& sentence) {

@@ -178,8 +178,13 @@ void Narrator::observe(const Event& event, const Cluster& after, const Safety& s
 
 /// Otherwise "2 of 3 servers" would seem wrong beside a picture of four.
 static Text uncountedText(const Cluster& cluster) {
-    const ServerSet learners =
-        cluster.leader() == 0 ? ServerSet() : cluster.server(cluster.leader()).configuration.learners;
+    ServerSet learners;
+    for (const Host& host : cluster.hosts()) {
+        // Without a leader, each server knows best what it is.
+        const ServerState& judge = cluster.leader() == 0 ? host.server.state() : cluster.server(cluster.leader());
+        if (judge.configuration.learners.contains(host.id()) && (cluster.leader() != 0 || host.isActive()))
+            learners.insert(host.id());
+    }
     if (learners.empty())
         return {};
     return counted(learners.size(), kLearnerDoesNotCount, kLearnersDoNotCount, {serverNames(learners, cluster)});

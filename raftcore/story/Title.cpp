@@ -279,7 +279,7 @@ static Text titleOfMembers(const Search& run, const std::vector<Action>& actions
         return faults > 1 ? QT_TRANSLATE_NOOP("text", "When faults meet a change of members")
                           : QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster");
     if (run.says(story::kJoinsAsLearner) || run.says(story::kJoinAsLearners) ||
-        (run.has(StoryKind::stuck) && run.mentions(story::kLearnerDoesNotCount)))
+        ((run.has(StoryKind::stuck) || run.has(StoryKind::noMajority)) && run.mentions(story::kLearnerDoesNotCount)))
         return QT_TRANSLATE_NOOP("text", "A learner gets the log, but does not count");
     return {};
 }

@@ -82,6 +82,22 @@ TEST_F(RepairScenes, AVideoShowsTheHeartbeatsOfARead) {
         EXPECT_FALSE(gif().hidden.contains({51, id})) << id;
 }
 
+TEST_F(RepairScenes, ACommitShowsTheCopyThatIsStillOnItsWay) {
+    act(R"({"event": 25, "time": 393551, "do": "submit", "server": "leader", "command": "set x 1"})", 50);
+    const std::vector<scene::FigureArrow> arrows = arrowsOfStep("it is committed");
+    ASSERT_EQ(source_->timeline().present().server(1).persistent.log.lastIndex(), 0U);
+    EXPECT_TRUE(std::ranges::any_of(arrows, [](const auto& each) { return each.message.message->to == 1; }));
+}
+
+TEST_F(RepairScenes, ALearnerIsSaidToBeNoHelpInAnElection) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5",
+        "cluster": {"seed": 0, "servers": [{"id": 1}, {"id": 2}, {"id": 3, "voting": false}]},
+        "actions": [{"do": "timeout", "server": 1}, {"at": 200, "do": "stop", "server": 1}], "ends": {"main": 50}})")
+             .value());
+    for (const char* step : {"S1 crashes", "cannot win"})
+        EXPECT_TRUE(has({stepWith(step).text}, "The learner S3 does not count.")) << stepWith(step).text;
+}
+
 TEST_F(RepairScenes, ATransferSaysThatItWaitsForTheCatchUp) {
     act(R"({"event": 34, "time": 475953, "do": "stop", "server": 1},
            {"event": 43, "time": 560468, "do": "submit", "server": "leader", "command": "set x 1"},

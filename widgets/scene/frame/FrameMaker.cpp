@@ -275,6 +275,18 @@ static void dropCrossesOnOtherArrows(std::vector<FigureArrow>& arrows) {
     });
 }
 
+/// Beside a commit, a healthy follower whose copy is still on its way would seem to be left out.
+static void addCopiesUnderWay(raft::ServerId leader, const raft::Cluster& cluster, std::vector<FigureArrow>& arrows) {
+    for (const raft::InFlight& flight : cluster.inFlight()) {
+        const auto* request = std::get_if<raft::AppendEntries>(&flight.message->body);
+        const raft::Host* receiver = cluster.findHost(flight.message->to);
+        if (request && !request->entries.empty() && flight.message->from == leader &&
+            flight.fate == raft::LossReason::none && receiver && receiver->isActive() &&
+            receiver->server.state().persistent.log.lastIndex() < cluster.server(leader).commitIndex)
+            arrows.push_back({flight});
+    }
+}
+
 static constexpr std::uint16_t kMajorityMarks = raft::mark::kLeader | raft::mark::kCommit;
 
 /// The reply that completes a majority stands for all that belong to it.
@@ -359,6 +371,8 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     if (last.record.kind == raft::EventKind::deliver)
         addOtherCopies(last, cluster, history, book_, arrows);
     const raft::Message& deciding = *last.message->message;
+    if (deciding.isReply() && (last.record.marks & raft::mark::kCommit) != 0)
+        addCopiesUnderWay(deciding.to, cluster, arrows);
     if (deciding.isReply() && (last.record.marks & kMajorityMarks) != 0)
         addRestOfMajority(deciding, cluster, history, book_, arrows);
     else if (deciding.kind() == raft::MessageKind::requestVoteReply)
