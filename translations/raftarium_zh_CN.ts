@@ -32014,7 +32014,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 goes back entry by entry, until the log of %2 matches.</source>
-        <translation>%1 逐条回退，直到 %2 的日志匹配。</translation>
+        <translation>%1 逐个条目回退，直到 %2 的日志匹配。</translation>
     </message>
     <message>
         <source>It had guessed index %2, and tries %1 after two refusals.</source>
