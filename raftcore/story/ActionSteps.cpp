@@ -279,11 +279,8 @@ private:
         if (!sentence || !message)
             return false;
         const auto* delay = action_.as<action::Delay>();
-        const auto isCopy = [message](const InFlight& each) { return *each.message == *message; };
-        const bool hasCopy =
-            delay && std::count_if(cluster_.inFlight().begin(), cluster_.inFlight().end(), isCopy) == 2;
         const std::string by = delay ? asFigure(milliseconds(delay->by)) : "";
-        if (hasCopy)
+        if (delay && telling_.copiesOfMessage() == 1)
             return say({QT_TRANSLATE_NOOP("text", "One of the two copies is delayed by %1 ms."), {by}},
                        {message->from, message->to});
         say({sentence, {messageWords(*message), nameOf(message->from), nameOf(message->to), by}},

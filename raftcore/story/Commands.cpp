@@ -277,10 +277,8 @@ void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, 
         addSentences(text, {open.awaited.empty() ? QT_TRANSLATE_NOOP("text", "%1 cannot commit that.") : kCopiesOnlyTo,
                             {telling.name(), serverNames(open.awaited, cluster)}});
         addSentences(text, shortfall);
-        if (const ServerSet learners = open.awaited.intersection(cluster.server(id).configuration.learners);
-            !learners.empty())
-            addSentences(text, counted(learners.size(), kLearnerDoesNotCount, kLearnersDoNotCount,
-                                       {serverNames(learners, cluster)}));
+        addSentences(text,
+                     uncountedText(open.awaited.intersection(cluster.server(id).configuration.learners), cluster));
     } else if (open.sameAs = isByHand ? duplicateOf(telling, command) : 0; open.sameAs != 0) {
         addSentences(text, {kAppendsDuplicate, {telling.name(), number(open.sameAs)}});
     }

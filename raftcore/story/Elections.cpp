@@ -45,7 +45,7 @@ static void tellStepDown(const Telling& telling, Term led) {
         telling.tellOfHost(StoryKind::stepsDown, kHearsOfTermLate, {number(term)});
     else if (term > led && telling.host->knows(part::kCurrentTerm) && sender)
         telling
-            .tellOfHost(StoryKind::stepsDown, isRefused ? kIsRefusedForTerm : kHearsOfTermFrom,
+            .tellOfHost(StoryKind::stepsDown, isRefused ? kRejectsOldLeader : kHearsOfTermFrom,
                         {number(term), telling.cluster.nameOf(sender->id())})
             .servers = serversWith(telling.host->id(), candidate);
     else if (term > led && telling.host->knows(part::kCurrentTerm))
@@ -164,9 +164,7 @@ static void tellNoMajority(const Telling& telling, MessageKind request) {
             : kCannotWin,
         {telling.name(), number(telling.state().persistent.currentTerm)});
     addSentences(text, shortfallOf(telling.cluster, id, request));
-    if (const ServerSet& learners = telling.state().configuration.learners; !learners.empty())
-        addSentences(text, counted(learners.size(), kLearnerDoesNotCount, kLearnersDoNotCount,
-                                   {serverNames(learners, telling.cluster)}));
+    addSentences(text, uncountedText(telling.state().configuration.learners, telling.cluster));
     if (hasMissedChange(telling))
         addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 has missed the change of members."), {telling.name()}});
     if (request == MessageKind::requestVote && telling.cluster.timing().electionTimers == TimerMode::automatic)

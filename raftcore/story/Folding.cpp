@@ -163,13 +163,13 @@ Steps withStuckCommandsAsOne(const Steps& steps) {
 
 // ---- Repairs.
 
-/// What each server that catches up in these steps has given up for that. Empty if it is not the same for all.
-std::string givenUpByAll(StepRun run) {
+/// What each server that catches up in these steps has deleted for that. Empty if it is not the same for all.
+std::string deletedByAll(StepRun run) {
     std::set<std::string> all;
     for (const StoryStep& step : run) {
         const std::vector<Text>& asides = step.text.next;
         if (step.kind == Kind::caughtUp)
-            all.insert(!asides.empty() && asides.front().source == kGaveUp ? asides.front().arguments.back() : "");
+            all.insert(!asides.empty() && asides.front().source == kHasDeleted ? asides.front().arguments.back() : "");
     }
     return all.size() == 1 ? *all.begin() : std::string();
 }
@@ -210,7 +210,7 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     }
     if (repaired.size() > 1)
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
-    if (const std::string commands = givenUpByAll(run); repaired.size() > 1 && lost.empty() && !commands.empty())
+    if (const std::string commands = deletedByAll(run); repaired.size() > 1 && lost.empty() && !commands.empty())
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They have deleted the conflicting %1."), {commands}});
     if (repaired.size() > 1 && says(run.back().text, kWaitsForNewEntry))
         addSentences(all.text, run.back().text.next.back());
@@ -240,31 +240,19 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
     return mergedRuns(steps, continues, [&names](StepRun run) { return repairsAsOne(run, names); });
 }
 
-/// A leader's last messages usually bring the same entries to several servers.
-Steps withLastMessagesAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
-    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+/// The last messages of a server that has crashed usually reach several others. Both sentences have the receivers as
+/// their first argument, and the sender as their second.
+Steps withReceiversAsOne(const Steps& steps, const char* ofOne, const char* ofSeveral, const Cluster& names,
+                         const IsPinned& isPinned) {
+    const auto continues = [&](StepRun run, const StoryStep& next) {
         const StoryStep& last = run.back();
-        return last.text.source == kLastMessage && next.text.source == kLastMessage && next.commands == last.commands &&
+        return last.text.source == ofOne && next.text.source == ofOne && next.commands == last.commands &&
                next.text.arguments[1] == last.text.arguments[1] && !isPinned(last.event);
     };
-    return mergedRuns(steps, continues, [&names](StepRun run) {
+    return mergedRuns(steps, continues, [&](StepRun run) {
         StoryStep all = unionOf(run, Kind::detail);
-        all.text = {kLastMessages, run.back().text.arguments};
+        all.text = {ofSeveral, run.back().text.arguments};
         all.text.arguments.front() = serverNames(serversOf(all), names);
-        return all;
-    });
-}
-
-/// The requests of a candidate that has crashed usually reach several servers.
-Steps withVotesForStoppedAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
-    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
-        const StoryStep& last = run.back();
-        return last.text.source == kVotesForStopped && next.text.source == kVotesForStopped &&
-               next.text.arguments[1] == last.text.arguments[1] && !isPinned(last.event);
-    };
-    return mergedRuns(steps, continues, [&names](StepRun run) {
-        StoryStep all = unionOf(run, Kind::detail);
-        all.text = {kSeveralVoteForStopped, {serverNames(serversOf(all), names), run.back().text.arguments[1]}};
         return all;
     });
 }
@@ -432,8 +420,8 @@ Steps withoutDoubles(const Steps& steps) {
 
 /// The first sentence of a catch-up. If a command is lost by it, the conflict is the news.
 Text replacementText(const Text& catchUp) {
-    const auto loss =
-        std::find_if(catchUp.next.begin(), catchUp.next.end(), [](const Text& each) { return each.source == kGaveUp; });
+    const auto loss = std::find_if(catchUp.next.begin(), catchUp.next.end(),
+                                   [](const Text& each) { return each.source == kHasDeleted; });
     if (catchUp.source != kHasCaughtUp || loss == catchUp.next.end())
         return firstSentenceOf(catchUp);
     return {QT_TRANSLATE_NOOP("text", "The leader's log conflicts with %3, so %1 takes %2 instead."),
@@ -453,8 +441,8 @@ Steps withOneStepPerEvent(const Steps& steps) {
         // A change that is refused is the cause of nothing.
         if (run.size() == 2 && isChangeRefusal(run.back().text))
             all.kind = Kind::configuration;
-        // Behind another command's commit, "It was never committed" would be taken for that command. After a deletion,
-        // a second word of it is no news.
+        // Behind another command's commit, "It was never committed" would be taken for that command. A catch-up need
+        // not repeat the deletion that has just been told.
         if (run.size() == 2 && ((run.front().kind == Kind::committed && run.back().kind == Kind::lost) ||
                                 (run.front().kind == Kind::overwritten && run.back().kind == Kind::caughtUp))) {
             all.text = run.front().text;
@@ -478,12 +466,13 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     takeBackFalseDefeats(steps);
     takeBackFalseRescues(steps);
     steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
-    steps = withVotesForStoppedAsOne(steps, end, isPinned);
+    steps = withReceiversAsOne(steps, kVotesForStopped, kSeveralVoteForStopped, end, isPinned);
     foldRoutineEndsOfJoint(steps, isPinned);
     dropFirstCandidacy(steps, isPinned);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);
-    steps = withoutShortWaits(withLastMessagesAsOne(withLaterLeadersAsOne(steps), end, isPinned), isPinned);
+    steps = withReceiversAsOne(withLaterLeadersAsOne(steps), kLastMessage, kLastMessages, end, isPinned);
+    steps = withoutShortWaits(steps, isPinned);
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutRepeatedRepairs(steps, isPinned), end)));
     steps = withOneStepPerEvent(withActionsMerged(withRepairsAsOne(steps, end), end, isPinned));
     tellWaitOnce(steps);

@@ -81,11 +81,7 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
     // Whoever drops or delays entries wants to see them sent again, unless a copy is on its way.
     if (event.action && event.message && event.action->is<action::Drop, action::Delay>()) {
         const auto* request = std::get_if<AppendEntries>(&event.message->message->body);
-        const auto isCopy = [&event](const InFlight& each) {
-            return each.id != event.message->id && *each.message == *event.message->message;
-        };
-        const auto& flights = telling.cluster.inFlight();
-        if (request && !request->entries.empty() && std::none_of(flights.begin(), flights.end(), isCopy))
+        if (request && !request->entries.empty() && telling.copiesOfMessage() == 0)
             markBehind(*telling.cluster.findHost(event.message->message->to));
     }
     if (!telling.host || telling.host->isGuest())
@@ -120,7 +116,7 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
     if (!repair.isBehind)
         return;
     repair.from = firstDeleted > 0 ? std::min(repair.from, firstDeleted) : repair.from;
-    repair.gaveUp.insert(repair.gaveUp.end(), deleted.begin(), deleted.end());
+    repair.deleted.insert(repair.deleted.end(), deleted.begin(), deleted.end());
     const Because* installed = telling.reason(Reason::snapshotInstalled);
     const bool isSecond = installed && std::exchange(repair.hasSnapshot, true);
     if (telling.sender() != 0)
@@ -288,7 +284,7 @@ void Followers::checkCaughtUp(const Telling& telling) {
     // If its log has not changed just now, the entries came from an earlier leader.
     const bool hasChanged = telling.reason(Reason::entriesAppended) || telling.reason(Reason::snapshotInstalled) ||
                             telling.cluster.justDeleted().first > 0;
-    if (!hasChanged || (got.empty() && repair.gaveUp.empty() && !repair.hasSnapshot))
+    if (!hasChanged || (got.empty() && repair.deleted.empty() && !repair.hasSnapshot))
         return;
     Text text(telling.reason(Reason::snapshotInstalled)
                   ? QT_TRANSLATE_NOOP("text", "%1 installs the snapshot, and has caught up.")
@@ -296,7 +292,7 @@ void Followers::checkCaughtUp(const Telling& telling) {
                   ? QT_TRANSLATE_NOOP("text", "%1 has caught up, from a snapshot and the entries after it.")
               : got.empty() ? QT_TRANSLATE_NOOP("text", "%1 has caught up.")
                             : kHasCaughtUp,
-              {telling.name(), commandNamesBeside(got, repair.gaveUp)});
+              {telling.name(), commandNamesBeside(got, repair.deleted)});
     // The snapshot was sent while the server was away, so no step has told why.
     if (repair.hasSnapshot && !repair.getsSnapshot)
         addSentences(text,
@@ -307,8 +303,8 @@ void Followers::checkCaughtUp(const Telling& telling) {
     if (isPredictable(telling.cluster) && !reachesMajority(telling.cluster, leader, MessageKind::appendEntries) &&
         telling.cluster.server(leader).configuration.learners.contains(telling.host->id()))
         addSentences(text, {kLearnerDoesNotCount, {telling.name()}});
-    if (!repair.gaveUp.empty())
-        addSentences(text, {kGaveUp, {telling.name(), commandNamesBeside(repair.gaveUp, got)}});
+    if (!repair.deleted.empty())
+        addSentences(text, {kHasDeleted, {telling.name(), commandNamesBeside(repair.deleted, got)}});
     addSentences(text, waitingEntryText(telling));
     telling.tell(StoryKind::caughtUp, std::move(text), {telling.host->id()}, got);
 }

@@ -19,7 +19,7 @@ private:
         bool isBehind = false;
         /// The first index that it lacked.
         Index from = 0;
-        std::vector<IndexedEntry> gaveUp{};
+        std::vector<IndexedEntry> deleted{};
         /// How often the leader has gone back, and the index at which it began.
         std::size_t stepsBack = 0;
         Index searchedFrom = 0;

@@ -29,6 +29,12 @@ std::string serverNames(const ServerSet& servers, const Cluster& cluster) {
     return enumerated(names);
 }
 
+Text uncountedText(const ServerSet& learners, const Cluster& cluster) {
+    if (learners.empty())
+        return {};
+    return counted(learners.size(), kLearnerDoesNotCount, kLearnersDoNotCount, {serverNames(learners, cluster)});
+}
+
 static std::string inQuotes(const std::string& words) {
     return asWords(QT_TRANSLATE_NOOP("text", "“")) + words + asWords(QT_TRANSLATE_NOOP("text", "”"));
 }

@@ -20,7 +20,7 @@ inline constexpr const char* kRestarts = QT_TRANSLATE_NOOP("text", "%1 restarts.
 inline constexpr const char* kKeepsMajority =
     QT_TRANSLATE_NOOP("text", "%1 still reaches a majority: %2 of %3 servers.");
 inline constexpr const char* kLacks = QT_TRANSLATE_NOOP("text", "%1 lacks %2.");
-inline constexpr const char* kGaveUp = QT_TRANSLATE_NOOP("text", "%1 has deleted the conflicting %2.");
+inline constexpr const char* kHasDeleted = QT_TRANSLATE_NOOP("text", "%1 has deleted the conflicting %2.");
 inline constexpr const char* kIsPaused = QT_TRANSLATE_NOOP("text", "%1 is paused.");
 inline constexpr const char* kTimerRunsOut = QT_TRANSLATE_NOOP("text", "The election timer of %1 runs out.");
 inline constexpr const char* kIsDropped = QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is dropped.");
@@ -121,7 +121,7 @@ inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins
 inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down.");
 inline constexpr const char* kHearsOfTermFrom =
     QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from %3, and steps down.");
-inline constexpr const char* kIsRefusedForTerm =
+inline constexpr const char* kRejectsOldLeader =
     QT_TRANSLATE_NOOP("text", "%3 rejects a message of %1, because term %2 has begun. %1 steps down.");
 inline constexpr const char* kTakesOverLate =
     QT_TRANSLATE_NOOP("text", "Only now does %1 get the request to take over, and so it asks for votes in term %2.");
@@ -212,7 +212,7 @@ inline bool says(const Text& text, const char* sentence) {
 
 /// Such a sentence has the other server as its last argument.
 inline bool tellsWhoDeposes(const Text& sentence) {
-    return sentence.source == kHearsOfTermFrom || sentence.source == kIsRefusedForTerm;
+    return sentence.source == kHearsOfTermFrom || sentence.source == kRejectsOldLeader;
 }
 
 inline bool tellsLastMessage(const Text& sentence) {
@@ -235,6 +235,9 @@ std::string serverNames(const ServerSet& servers, const Cluster& cluster);
 enum class Place : std::uint8_t { within, atBeginning };
 /// "x=1, x=2 and “del y”", or "7 commands". An entry whose command is not known is "entry 3".
 std::string commandNames(const std::vector<IndexedEntry>& commands, Place place = Place::within);
+
+/// "The learner S4 does not count." Empty if there are none.
+Text uncountedText(const ServerSet& learners, const Cluster& cluster);
 
 /// A value by itself. A word stands in quotes, or it would read as a part of the sentence.
 std::string valueName(const std::string& value);

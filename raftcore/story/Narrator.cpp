@@ -176,8 +176,7 @@ void Narrator::observe(const Event& event, const Cluster& after, const Safety& s
     }
 }
 
-/// Otherwise "2 of 3 servers" would seem wrong beside a picture of four.
-static Text uncountedText(const Cluster& cluster) {
+static ServerSet learnersOf(const Cluster& cluster) {
     ServerSet learners;
     for (const Host& host : cluster.hosts()) {
         // Without a leader, each server knows best what it is.
@@ -185,9 +184,7 @@ static Text uncountedText(const Cluster& cluster) {
         if (judge.configuration.learners.contains(host.id()) && (cluster.leader() != 0 || host.isActive()))
             learners.insert(host.id());
     }
-    if (learners.empty())
-        return {};
-    return counted(learners.size(), kLearnerDoesNotCount, kLearnersDoNotCount, {serverNames(learners, cluster)});
+    return learners;
 }
 
 /// The attempts of a server that was cut off are told once, so this says where they have led.
@@ -391,7 +388,8 @@ void Narrator::observeAction(const Telling& telling) {
             explaining::mayElect(telling.cluster))
             addSentences(step->text, kCanElectAgain);
         addSentences(step->text, isFault ? Text() : backInTimeText(telling, now));
-        addSentences(step->text, uncountedText(telling.cluster));
+        // Otherwise a count of three would seem wrong beside a picture of four.
+        addSentences(step->text, uncountedText(learnersOf(telling.cluster), telling.cluster));
         if (const ServerSet removed = members_.removedButRunning(telling.cluster);
             !removed.empty() && (now == Prospect::leaderLacksMajority || now == Prospect::electionImpossible))
             addSentences(step->text,

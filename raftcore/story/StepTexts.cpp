@@ -221,6 +221,13 @@ Text shortestTextOf(const StoryStep& step) {
     return text;
 }
 
+Text shortFailureOf(const StoryStep& step) {
+    Text text = firstSentenceOf(step.text);
+    if (text.source == kCannotWin)
+        text.source = QT_TRANSLATE_NOOP("text", "%1 asks for votes, but reaches no majority.");
+    return text;
+}
+
 Text withShortestReason(Text text, const StoryStep& step, const Cluster& before, const Cluster& after) {
     if (step.kind == Kind::action && text.next.empty())
         addSentences(text, changeOfMajority(before, after));
@@ -236,7 +243,7 @@ Text withShortestReason(Text text, const StoryStep& step, const Cluster& before,
 Text afterOtherSentences(Text text) {
     std::erase_if(text.next, [](const Text& each) { return each.source == kKeptOnDisk; });
     // After "S4 restarts", it would seem to have come back with them.
-    if (text.source == kHasCaughtUp && !says(text, kGaveUp))
+    if (text.source == kHasCaughtUp && !says(text, kHasDeleted))
         text.source = kCatchesUp;
     return text;
 }

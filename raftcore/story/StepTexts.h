@@ -43,6 +43,8 @@ Text stepDownOf(const StoryStep& step);
 /// The fewest words for a step that changes the picture for good, such as an action, a commit or a new leader. Empty
 /// for other steps.
 Text shortestTextOf(const StoryStep& step);
+/// The fewest words for a candidate without a majority.
+Text shortFailureOf(const StoryStep& step);
 /// Adds to such words that an action costs the majority or brings it back, or that an old leader still acts. They stand
 /// at the step's own moment, which is `after`.
 Text withShortestReason(Text text, const StoryStep& step, const Cluster& before, const Cluster& after);

@@ -45,6 +45,12 @@ struct Telling {
     [[nodiscard]] const Because* reason(Reason wanted) const { return event.reason(wanted); }
     [[nodiscard]] const ServerState& state() const { return host->server.state(); }
     [[nodiscard]] std::string name() const { return cluster.nameOf(host->id()); }
+    /// How many other messages under way are equal to the one that the event is about.
+    [[nodiscard]] std::ptrdiff_t copiesOfMessage() const {
+        return std::count_if(cluster.inFlight().begin(), cluster.inFlight().end(), [this](const InFlight& each) {
+            return each.id != event.message->id && *each.message == *event.message->message;
+        });
+    }
     /// Whose message has arrived; 0 if none has.
     [[nodiscard]] ServerId sender() const {
         return event.message && event.loss == LossReason::none ? serverAt(event.message->message->from) : 0;

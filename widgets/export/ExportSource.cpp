@@ -93,10 +93,12 @@ bool ExportSource::suitsRows() const {
     const raft::Cluster end = history.stateAfter(to_);
     if (!end.clients().empty() || end.hosts().size() > kMostRows || widthOfLogs(end) > kLongestRow)
         return false;
+    if (isAboutNextIndex_)
+        return true;
     // A log is longest in the end, or just before it loses entries.
     std::optional<raft::EventIndex> moment = to_;
     for (int i = 0; i <= kMostDeletions && moment && *moment >= from_; ++i) {
-        if (isAboutNextIndex_ || outgrowsRing(history.stateAfter(*moment)))
+        if (outgrowsRing(history.stateAfter(*moment)))
             return true;
         moment = history.previous(*moment, {raft::mark::kDeleted});
     }

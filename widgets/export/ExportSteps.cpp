@@ -166,11 +166,7 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
         parts.shortest = parts.brief;
     // Otherwise a follower would turn into a candidate of a later term without a word.
     if (step.kind == raft::StoryKind::noMajority)
-        parts.shortest =
-            words.say(step.text.source == raft::story::kCannotWin
-                          ? raft::Text(QT_TRANSLATE_NOOP("text", "%1 asks for votes, but reaches no majority."),
-                                       step.text.arguments)
-                          : raft::firstSentenceOf(step.text));
+        parts.shortest = words.say(raft::shortFailureOf(step));
     // That a command is sent is not the news then.
     if (step.kind == raft::StoryKind::stuck && step.text.source == raft::story::kSent)
         parts.shortest = parts.brief;

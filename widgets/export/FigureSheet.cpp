@@ -27,10 +27,7 @@ static scene::Sheet withLegend(scene::Sheet sheet, const scene::LegendMarks& mar
         return sheet;
     scene::Picture legend = scene::legendOf(marks, {sheet.size, theme, pictureMeasure(), pictureWords()});
     const scene::Rect place{0, sheet.size.height, sheet.size.width, legend.size.height};
-    scene::Sheet below{legend.size, theme.stage, {{scene::Part::captions, place, std::move(legend)}}};
-    if (theme.kind == scene::ThemeKind::paper)
-        below = scene::hatched(std::move(below), theme);
-    sheet.parts.push_back(std::move(below.parts.front()));
+    sheet.parts.push_back({scene::Part::captions, place, scene::hatched(std::move(legend), theme)});
     sheet.size.height = place.bottom();
     return sheet;
 }

@@ -175,13 +175,13 @@ private:
 
 } // namespace
 
-Sheet hatched(Sheet sheet, const Theme& theme) {
-    for (PlacedPicture& placed : sheet.parts) {
-        Hatcher hatcher(theme);
-        for (Layer& layer : placed.picture.layers)
-            hatcher.hatch(layer);
-    }
-    return sheet;
+Picture hatched(Picture picture, const Theme& theme) {
+    if (theme.kind != ThemeKind::paper)
+        return picture;
+    Hatcher hatcher(theme);
+    for (Layer& layer : picture.layers)
+        hatcher.hatch(layer);
+    return picture;
 }
 
 } // namespace scene

@@ -96,8 +96,8 @@ struct Sheet {
     [[nodiscard]] std::optional<Hit> hitTest(Point place) const;
 };
 
-/// The sheet with lines or dots over the greys of the terms, so that neighbouring terms can be distinguished; text on
-/// them stays legible. For sheets in the theme `ThemeKind::paper`.
-Sheet hatched(Sheet sheet, const Theme& theme);
+/// The picture with lines or dots over the greys of the terms, so that neighbouring terms can be distinguished; text on
+/// them stays legible. It changes only pictures in the theme `ThemeKind::paper`.
+Picture hatched(Picture picture, const Theme& theme);
 
 } // namespace scene

@@ -151,10 +151,8 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
         spellOutConflicts(frame_->cluster, surroundings_.labels);
     for (const auto& [part, place] : places) {
         if (!place.empty())
-            sheet.parts.push_back({part, place, picture(part, look, {place.width, place.height})});
+            sheet.parts.push_back({part, place, hatched(picture(part, look, {place.width, place.height}), look.theme)});
     }
-    if (look.theme.kind == ThemeKind::paper)
-        return hatched(std::move(sheet), look.theme);
     return sheet;
 }
 

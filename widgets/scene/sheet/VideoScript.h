@@ -52,7 +52,7 @@ struct ScriptStep {
     raft::EventIndex events = 0;
     SheetText text{};
     StepParts parts{};
-    /// Whether its text is the author's. That also stands for the sentences in `parts`.
+    /// Whether its text is the author's. The words on the way to it stay the program's.
     bool isReworded = false;
     std::set<Cut> cuts{};
 

@@ -317,11 +317,11 @@ private:
         const double left = geometry_.columns > 0 ? endOfLogs() + 2 : geometry_.cells.x + 2;
         const double room = canvas_.size.width - left;
         const Font strong{plain_.size, Weight::bold};
-        const bool isUsual =
+        const bool isRoleObvious =
             fact.leads() || (fact.role == RoleFact::follower && fact.membership != Membership::learner);
         const std::string role = roleWord(fact, canvas_.words);
         std::vector<std::pair<std::string, Font>> lines;
-        if (!isUsual && fits(role, strong, room))
+        if (!isRoleObvious && fits(role, strong, room))
             lines.emplace_back(role, strong);
         const std::string vote = voteWords(fact);
         if (const auto parts = wrapped(canvas_.measure, vote, plain_, room, vote.size());

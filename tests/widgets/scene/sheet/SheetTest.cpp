@@ -314,7 +314,7 @@ TEST_F(SheetTest, OnPaperTermsAreDistinguishableWithoutColours) {
     look.theme = makeTheme(ThemeKind::paper);
     for (const Color text : {look.theme.ink, look.theme.soft, look.theme.danger, look.theme.accent})
         EXPECT_GE(contrast(text, look.theme.stage), 4.5);
-    Sheet terms{{800, 100}, look.theme.stage, {}};
+    Picture terms{{800, 100}, look.theme.stage, {}, {}};
     Sketch sketch(look.theme, measure);
     for (std::size_t term = 1; term <= kTermColors; ++term) {
         const double left = static_cast<double>(term - 1) * 100;
@@ -322,14 +322,13 @@ TEST_F(SheetTest, OnPaperTermsAreDistinguishableWithoutColours) {
         sketch.box({left, 0, 80, 80}, 5, look.theme.term(term).fill, {look.theme.ink, 1, {}});
         sketch.centeredText({left + 40, 40}, std::to_string(term), {24, Weight::bold}, look.theme.term(term).ink);
     }
-    terms.parts.push_back({Part::stage, {0, 0, 800, 100}, {{800, 100}, look.theme.stage, {}, {}}});
-    terms.parts[0].picture.layers.push_back(std::move(sketch).layer(LayerKind::bodies, true));
+    terms.layers.push_back(std::move(sketch).layer(LayerKind::bodies, true));
 
-    const Sheet printed = hatched(terms, look.theme);
+    const Picture printed = hatched(terms, look.theme);
 
     // What a term looks like: its lines from its middle, and its grey.
     std::map<std::size_t, std::string> looks;
-    for (const Primitive& each : printed.parts[0].picture.layers[0].primitives) {
+    for (const Primitive& each : printed.layers[0].primitives) {
         const double left = static_cast<double>(each.id.number - 1) * 100;
         const auto* line = std::get_if<Polyline>(&each.shape);
         if (line) {
