@@ -29044,23 +29044,23 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Der Leader soll die Führung übergeben.</translation>
     </message>
     <message>
-        <source>%1 is to join the cluster.</source>
+        <source>An operator asks to add %1.</source>
         <translation>%1 soll dem Cluster beitreten.</translation>
     </message>
     <message>
-        <source>%1 is to leave the cluster.</source>
+        <source>An operator asks to remove %1.</source>
         <translation>%1 soll den Cluster verlassen.</translation>
     </message>
     <message>
-        <source>%1 is to become a voter.</source>
+        <source>An operator asks to make %1 a voter.</source>
         <translation>%1 soll stimmberechtigt werden.</translation>
     </message>
     <message>
-        <source>The voters are to be %1.</source>
+        <source>An operator asks to change the voters to %1.</source>
         <translation>Stimmberechtigt sollen %1 sein.</translation>
     </message>
     <message>
-        <source>The joint configuration is to end.</source>
+        <source>An operator asks to end the joint configuration.</source>
         <translation>Die gemeinsame Konfiguration soll enden.</translation>
     </message>
     <message>
@@ -29140,12 +29140,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 bekommt einen Befehl und speichert ihn als %2.</translation>
     </message>
     <message>
-        <source>%1 cannot commit that.</source>
-        <translation>%1 kann das nicht committen.</translation>
+        <source>%1 appends it, but cannot commit it.</source>
+        <translation>%1 hängt es an, kann es aber nicht committen.</translation>
     </message>
     <message>
-        <source>%1 of %2 servers hold %3, but it is from an earlier term.</source>
-        <translation>%1 von %2 Servern haben %3, aber der Eintrag stammt aus einem früheren Term.</translation>
+        <source>%1 of %2 hold %3, but it is from an earlier term.</source>
+        <translation>%1 der %2 haben %3, aber der Eintrag stammt aus einem früheren Term.</translation>
     </message>
     <message>
         <source>%1 can commit it only together with an entry of its own term.</source>
@@ -29458,7 +29458,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source> servers</source>
-        <extracomment>After a number above 8</extracomment>
+        <extracomment>After the second number of &quot;2 of 3&quot;</extracomment>
         <translation> Server</translation>
     </message>
     <message>
@@ -29521,12 +29521,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 bricht hier eine Regel: „%2“.</translation>
     </message>
     <message>
-        <source>%1 can count on only %2 of %3 servers.</source>
-        <translation>%1 kann nur auf %2 von %3 Servern zählen.</translation>
+        <source>%1 can count on only %2 of %3.</source>
+        <translation>%1 kann nur auf %2 der %3 zählen.</translation>
     </message>
     <message>
-        <source>%1 can count on the answers of only %2 of %3 servers.</source>
-        <translation>%1 kann nur mit den Antworten von %2 der %3 Server rechnen.</translation>
+        <source>%1 can count on the answers of only %2 of %3.</source>
+        <translation>%1 kann nur mit den Antworten von %2 der %3 rechnen.</translation>
     </message>
     <message>
         <source>%1 needs both majorities, but reaches only %2 of the %3 new voters.</source>
@@ -29545,12 +29545,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 ist noch Leader, kann aber keine neuen Befehle committen.</translation>
     </message>
     <message>
-        <source>%1 still leads, but with only %2 of %3 servers it cannot commit.</source>
-        <translation>%1 ist noch Leader, kann aber mit nur %2 von %3 Servern nicht committen.</translation>
+        <source>%1 still leads, but with only %2 of %3 it cannot commit.</source>
+        <translation>%1 ist noch Leader, kann aber mit nur %2 der %3 nicht committen.</translation>
     </message>
     <message>
-        <source>%1 still leads, but with only %2 of %3 servers it cannot commit new commands.</source>
-        <translation>%1 ist noch Leader, kann aber mit nur %2 von %3 Servern keine neuen Befehle committen.</translation>
+        <source>%1 still leads, but with only %2 of %3 it cannot commit new commands.</source>
+        <translation>%1 ist noch Leader, kann aber mit nur %2 der %3 keine neuen Befehle committen.</translation>
     </message>
     <message>
         <source>A majority can elect a leader again.</source>
@@ -29565,12 +29565,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die anderen werden nichts von ihrem Leader hören.</translation>
     </message>
     <message>
-        <source>%1 still reaches a majority: %2 of %3 servers.</source>
-        <translation>%1 erreicht noch eine Mehrheit: %2 von %3 Servern.</translation>
+        <source>%1 still reaches a majority: %2 of %3.</source>
+        <translation>%1 erreicht noch eine Mehrheit: %2 der %3.</translation>
     </message>
     <message>
-        <source>%1 reaches a majority again: %2 of %3 servers.</source>
-        <translation>%1 erreicht wieder eine Mehrheit: %2 von %3 Servern.</translation>
+        <source>%1 reaches a majority again: %2 of %3.</source>
+        <translation>%1 erreicht wieder eine Mehrheit: %2 der %3.</translation>
     </message>
     <message>
         <source>%1 leads.</source>
@@ -30943,7 +30943,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 erfährt aus einer verspäteten Bitte um seine Stimme von Term %2 und tritt zurück.</translation>
     </message>
     <message>
-        <source>%1 is to replace %2 as a voter.</source>
+        <source>An operator asks to replace the voter %2 with %1.</source>
         <translation>%1 soll %2 als Wähler ersetzen.</translation>
     </message>
     <message>
@@ -30971,12 +30971,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Sie</translation>
     </message>
     <message>
-        <source>%1 are to become voters.</source>
+        <source>An operator asks to make %1 voters.</source>
         <translation>%1 sollen stimmberechtigt werden.</translation>
-    </message>
-    <message>
-        <source>%1 are to leave the cluster.</source>
-        <translation>%1 sollen den Cluster verlassen.</translation>
     </message>
     <message>
         <source>%1 first gets the log as a learner, without a vote.</source>
@@ -31040,7 +31036,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Das Log von %1 passt nicht, also versucht %2 einen früheren Index.</translation>
     </message>
     <message>
-        <source>%1 is to ask for votes at once, without a timeout.</source>
+        <source>It tells %1 to start an election at once.</source>
         <translation>%1 soll sofort um Stimmen bitten, ohne Timeout.</translation>
     </message>
     <message>
@@ -31200,7 +31196,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 werben um Stimmen.</translation>
     </message>
     <message>
-        <source>%1 refuses a message of %2, because its own term is higher.</source>
+        <source>%1 refuses a message from %2, because its own term is higher.</source>
         <translation>%1 lehnt eine Nachricht von %2 ab, weil sein eigener Term höher ist.</translation>
     </message>
     <message>
@@ -31244,11 +31240,11 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Nichts, was committet war, ist verloren.</translation>
     </message>
     <message>
-        <source>%1 can copy it only to %2, and cannot commit that.</source>
+        <source>%1 can copy it only to %2, and so cannot commit it.</source>
         <translation>%1 kann es nur zu %2 kopieren und nicht committen.</translation>
     </message>
     <message>
-        <source>%1 can copy them only to %2, and cannot commit them.</source>
+        <source>%1 can copy them only to %2, and so cannot commit them.</source>
         <translation>%1 kann sie nur zu %2 kopieren und nicht committen.</translation>
     </message>
     <message>
@@ -31571,7 +31567,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Der Timer von %1 läuft vorzeitig ab, und %1 bittet um Stimmen.</translation>
     </message>
     <message>
-        <source>%1 is to become a learner, without a vote.</source>
+        <source>An operator asks to make %1 a learner, without a vote.</source>
         <translation>%1 soll Learner werden, ohne Stimme.</translation>
     </message>
     <message>
@@ -32057,7 +32053,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Er hatte Index %2 vermutet und versucht nach einer Ablehnung %1.</translation>
     </message>
     <message>
-        <source>%3 rejects a message of %1, because term %2 has begun. %1 steps down.</source>
+        <source>%3 rejects a message from %1, because term %2 has begun. %1 steps down.</source>
         <translation>%3 lehnt eine Nachricht von %1 ab, weil Term %2 begonnen hat. %1 tritt zurück.</translation>
     </message>
     <message>
@@ -32081,10 +32077,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Einträge folgen.</translation>
     </message>
     <message>
-        <source>%1 got %2 from another message meanwhile, and deletes nothing.</source>
-        <translation>%1 hat %2 inzwischen mit einer anderen Nachricht bekommen und löscht nichts.</translation>
-    </message>
-    <message>
         <source>%1 ask for votes, but neither reaches a majority.</source>
         <translation>%1 bitten um Stimmen, aber keiner von beiden erreicht eine Mehrheit.</translation>
     </message>
@@ -32103,6 +32095,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>It lacks the old majority, too.</source>
         <translation>Auch die alte Mehrheit fehlt ihm.</translation>
+    </message>
+    <message>
+        <source>%1 already has %2 from another message, and deletes nothing.</source>
+        <translation>%1 hat %2 schon aus einer anderen Nachricht und löscht nichts.</translation>
+    </message>
+    <message>
+        <source> voters</source>
+        <translation> Wähler</translation>
     </message>
 </context>
 </TS>

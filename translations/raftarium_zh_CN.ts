@@ -29012,23 +29012,23 @@ Click to go to the event that wrote it.</source>
         <translation>领导者被要求转移领导权。</translation>
     </message>
     <message>
-        <source>%1 is to join the cluster.</source>
+        <source>An operator asks to add %1.</source>
         <translation>%1 要加入集群。</translation>
     </message>
     <message>
-        <source>%1 is to leave the cluster.</source>
+        <source>An operator asks to remove %1.</source>
         <translation>%1 要离开集群。</translation>
     </message>
     <message>
-        <source>%1 is to become a voter.</source>
+        <source>An operator asks to make %1 a voter.</source>
         <translation>%1 要成为投票成员。</translation>
     </message>
     <message>
-        <source>The voters are to be %1.</source>
+        <source>An operator asks to change the voters to %1.</source>
         <translation>投票成员要改为 %1。</translation>
     </message>
     <message>
-        <source>The joint configuration is to end.</source>
+        <source>An operator asks to end the joint configuration.</source>
         <translation>联合配置要结束。</translation>
     </message>
     <message>
@@ -29108,12 +29108,12 @@ Click to go to the event that wrote it.</source>
         <translation>%1 收到一条命令，把它存为%2。</translation>
     </message>
     <message>
-        <source>%1 cannot commit that.</source>
-        <translation>%1 无法提交它。</translation>
+        <source>%1 appends it, but cannot commit it.</source>
+        <translation>%1 追加了它，但无法提交。</translation>
     </message>
     <message>
-        <source>%1 of %2 servers hold %3, but it is from an earlier term.</source>
-        <translation>%2 台服务器中有 %1 台持有 %3，但它来自更早的任期。</translation>
+        <source>%1 of %2 hold %3, but it is from an earlier term.</source>
+        <translation>%2中有 %1 个持有 %3，但它来自更早的任期。</translation>
     </message>
     <message>
         <source>%1 can commit it only together with an entry of its own term.</source>
@@ -29426,7 +29426,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source> servers</source>
-        <extracomment>After a number above 8</extracomment>
+        <extracomment>After the second number of &quot;2 of 3&quot;</extracomment>
         <translation> 台服务器</translation>
     </message>
     <message>
@@ -29489,12 +29489,12 @@ Click to go to the event that wrote it.</source>
         <translation>%1 在这里违反了一条规则：“%2”。</translation>
     </message>
     <message>
-        <source>%1 can count on only %2 of %3 servers.</source>
-        <translation>%1 只能联系到 %3 台服务器中的 %2 台。</translation>
+        <source>%1 can count on only %2 of %3.</source>
+        <translation>%1 只能联系到 %3中的 %2 个。</translation>
     </message>
     <message>
-        <source>%1 can count on the answers of only %2 of %3 servers.</source>
-        <translation>%1 只能得到 %3 台服务器中 %2 台的回复。</translation>
+        <source>%1 can count on the answers of only %2 of %3.</source>
+        <translation>%1 只能得到 %3中 %2 个的回复。</translation>
     </message>
     <message>
         <source>%1 needs both majorities, but reaches only %2 of the %3 new voters.</source>
@@ -29513,12 +29513,12 @@ Click to go to the event that wrote it.</source>
         <translation>%1 仍是领导者，但无法提交新命令。</translation>
     </message>
     <message>
-        <source>%1 still leads, but with only %2 of %3 servers it cannot commit.</source>
-        <translation>%1 仍是领导者，但只靠 %3 台服务器中的 %2 台无法提交。</translation>
+        <source>%1 still leads, but with only %2 of %3 it cannot commit.</source>
+        <translation>%1 仍是领导者，但只靠 %3中的 %2 个无法提交。</translation>
     </message>
     <message>
-        <source>%1 still leads, but with only %2 of %3 servers it cannot commit new commands.</source>
-        <translation>%1 仍是领导者，但只靠 %3 台服务器中的 %2 台无法提交新命令。</translation>
+        <source>%1 still leads, but with only %2 of %3 it cannot commit new commands.</source>
+        <translation>%1 仍是领导者，但只靠 %3中的 %2 个无法提交新命令。</translation>
     </message>
     <message>
         <source>A majority can elect a leader again.</source>
@@ -29533,12 +29533,12 @@ Click to go to the event that wrote it.</source>
         <translation>其他服务器将收不到领导者的消息。</translation>
     </message>
     <message>
-        <source>%1 still reaches a majority: %2 of %3 servers.</source>
-        <translation>%1 仍能联系到多数派：%3 台服务器中的 %2 台。</translation>
+        <source>%1 still reaches a majority: %2 of %3.</source>
+        <translation>%1 仍能联系到多数派：%3中的 %2 个。</translation>
     </message>
     <message>
-        <source>%1 reaches a majority again: %2 of %3 servers.</source>
-        <translation>%1 又能联系到多数派了：%3 台服务器中的 %2 台。</translation>
+        <source>%1 reaches a majority again: %2 of %3.</source>
+        <translation>%1 又能联系到多数派了：%3中的 %2 个。</translation>
     </message>
     <message>
         <source>%1 leads.</source>
@@ -30911,7 +30911,7 @@ Click to go to the event that wrote it.</source>
         <translation>%1 从一条迟到的投票请求得知任期 %2，于是退位。</translation>
     </message>
     <message>
-        <source>%1 is to replace %2 as a voter.</source>
+        <source>An operator asks to replace the voter %2 with %1.</source>
         <translation>%1 将取代 %2 成为投票成员。</translation>
     </message>
     <message>
@@ -30939,12 +30939,8 @@ Click to go to the event that wrote it.</source>
         <translation>它们</translation>
     </message>
     <message>
-        <source>%1 are to become voters.</source>
+        <source>An operator asks to make %1 voters.</source>
         <translation>%1 要成为投票成员。</translation>
-    </message>
-    <message>
-        <source>%1 are to leave the cluster.</source>
-        <translation>%1 要离开集群。</translation>
     </message>
     <message>
         <source>%1 first gets the log as a learner, without a vote.</source>
@@ -31008,7 +31004,7 @@ Click to go to the event that wrote it.</source>
         <translation>%1 的日志不匹配，因此 %2 尝试更早的索引。</translation>
     </message>
     <message>
-        <source>%1 is to ask for votes at once, without a timeout.</source>
+        <source>It tells %1 to start an election at once.</source>
         <translation>%1 应立即请求投票，不必等待超时。</translation>
     </message>
     <message>
@@ -31168,7 +31164,7 @@ Click to go to the event that wrote it.</source>
         <translation>%1 争夺选票。</translation>
     </message>
     <message>
-        <source>%1 refuses a message of %2, because its own term is higher.</source>
+        <source>%1 refuses a message from %2, because its own term is higher.</source>
         <translation>%1 拒绝了 %2 的消息，因为它自己的任期更高。</translation>
     </message>
     <message>
@@ -31212,11 +31208,11 @@ Click to go to the event that wrote it.</source>
         <translation>已提交的内容都没有丢失。</translation>
     </message>
     <message>
-        <source>%1 can copy it only to %2, and cannot commit that.</source>
+        <source>%1 can copy it only to %2, and so cannot commit it.</source>
         <translation>%1 只能把它复制给 %2，无法提交它。</translation>
     </message>
     <message>
-        <source>%1 can copy them only to %2, and cannot commit them.</source>
+        <source>%1 can copy them only to %2, and so cannot commit them.</source>
         <translation>%1 只能把它们复制给 %2，无法提交它们。</translation>
     </message>
     <message>
@@ -31539,7 +31535,7 @@ Click to go to the event that wrote it.</source>
         <translation>%1 提前超时，请求投票。</translation>
     </message>
     <message>
-        <source>%1 is to become a learner, without a vote.</source>
+        <source>An operator asks to make %1 a learner, without a vote.</source>
         <translation>%1 将成为学习者，没有投票权。</translation>
     </message>
     <message>
@@ -32025,7 +32021,7 @@ Click to go to the event that wrote it.</source>
         <translation>它原先猜测索引 %2，被拒后改试 %1。</translation>
     </message>
     <message>
-        <source>%3 rejects a message of %1, because term %2 has begun. %1 steps down.</source>
+        <source>%3 rejects a message from %1, because term %2 has begun. %1 steps down.</source>
         <translation>任期 %2 已经开始，所以 %3 拒绝了 %1 的消息。%1 退位。</translation>
     </message>
     <message>
@@ -32049,10 +32045,6 @@ Click to go to the event that wrote it.</source>
         <translation>条目随后送达。</translation>
     </message>
     <message>
-        <source>%1 got %2 from another message meanwhile, and deletes nothing.</source>
-        <translation>%1 其间已从另一条消息得到 %2，因此什么也不删除。</translation>
-    </message>
-    <message>
         <source>%1 ask for votes, but neither reaches a majority.</source>
         <translation>%1 请求投票，但两者都联系不上多数派。</translation>
     </message>
@@ -32071,6 +32063,14 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>It lacks the old majority, too.</source>
         <translation>它也没有旧的多数派。</translation>
+    </message>
+    <message>
+        <source>%1 already has %2 from another message, and deletes nothing.</source>
+        <translation>%1 已经从另一条消息得到了 %2，不删除任何内容。</translation>
+    </message>
+    <message>
+        <source> voters</source>
+        <translation> 个投票成员</translation>
     </message>
 </context>
 </TS>

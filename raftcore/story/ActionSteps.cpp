@@ -376,7 +376,7 @@ private:
         Text text(kTransfers, {telling_.name(), nameOf(target)});
         const auto isOrder = [](const InFlight& each) { return each.message->kind() == MessageKind::timeoutNow; };
         if (std::any_of(telling_.event.sent.begin(), telling_.event.sent.end(), isOrder))
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 is to ask for votes at once, without a timeout."),
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "It tells %1 to start an election at once."),
                                 {nameOf(target)}});
         else if (const Host* host = cluster_.findHost(target);
                  host && host->server.state().persistent.log.lastIndex() < telling_.state().persistent.log.lastIndex())
@@ -393,16 +393,16 @@ private:
         if (const auto* add = action_.as<action::AddServer>())
             return sayOf(add->server, kIsToJoin);
         if (const auto* remove = action_.as<action::RemoveServer>())
-            return sayOf(remove->server, QT_TRANSLATE_NOOP("text", "%1 is to leave the cluster."));
+            return sayOf(remove->server, QT_TRANSLATE_NOOP("text", "An operator asks to remove %1."));
         if (const auto* promote = action_.as<action::Promote>())
-            return sayOf(promote->server, QT_TRANSLATE_NOOP("text", "%1 is to become a voter."));
+            return sayOf(promote->server, QT_TRANSLATE_NOOP("text", "An operator asks to make %1 a voter."));
         if (const auto* change = action_.as<action::ChangeConfiguration>()) {
             ServerSet voters;
             for (const ServerId id : change->voters)
                 voters.insert(id);
             return say({kNewVoters, {serverNames(voters, cluster_)}}, change->voters);
         }
-        return action_.is<action::LeaveJoint>() && say(QT_TRANSLATE_NOOP("text", "The joint configuration is to end."));
+        return action_.is<action::LeaveJoint>() && say(QT_TRANSLATE_NOOP("text", "An operator asks to end the joint configuration."));
     }
 
     const Telling& telling_;

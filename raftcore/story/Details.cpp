@@ -179,7 +179,7 @@ bool Details::tellArrival(const Telling& telling) {
                             !telling.reason(Reason::entriesAppended) && !telling.reason(Reason::entriesDeleted);
     const std::vector<IndexedEntry> carried = commandsIn(*event.message->message);
     if (isHarmless && late->reason == Reason::entriesKnown && !carried.empty()) {
-        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 got %2 from another message meanwhile, and deletes nothing."),
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 already has %2 from another message, and deletes nothing."),
                             {telling.name(), commandNames(carried)}});
         addSentences(text, newerEntryText(telling, carried));
     } else if (isHarmless) {

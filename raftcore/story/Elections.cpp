@@ -245,7 +245,7 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
         if (term == term_)
             candidates_.insert(id);
     } else {
-        if (attempts_ > 0 && !isByHand)
+        if (attempts_ > 0 && !isByHand && !telling.reason(Reason::electionTransferred))
             tryAgain(telling);
         else if (isByHand || !ignored_.contains(id))
             telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id});

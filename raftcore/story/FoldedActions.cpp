@@ -20,12 +20,12 @@ Text majorityBackBefore(StepRun run) {
     Text text;
     for (const StoryStep& step : run) {
         for (const Text& aside : step.text.next) {
-            if (aside.source == kReachesAgain || aside.source == kCanElectAgain)
+            if (tellsMajorityBack(aside))
                 text = &step == &run.back() ? Text() : aside;
         }
     }
     // Its count is that of an earlier moment.
-    if (text.source == kReachesAgain)
+    if (text.source == kReachesAgain || text.source == kReachesBothAgain)
         text.source = kReachesAgainInShort;
     return text;
 }

@@ -134,6 +134,14 @@ Steps withFailuresAsOne(const Steps& steps, const Cluster& names) {
     });
 }
 
+/// Whether a leader was deposed by the candidacy that is refused. Otherwise the picture of the refusal has another term.
+static bool isOfSameAttempt(const Text& stepDown, const StoryStep& refusal) {
+    const auto lack = std::find_if(refusal.text.next.begin(), refusal.text.next.end(),
+                                   [](const Text& each) { return each.source == kLacks; });
+    return lack != refusal.text.next.end() && lack->arguments.front() == stepDown.arguments.back() &&
+           lack->arguments.back() == stepDown.arguments[1];
+}
+
 Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubject) {
     Steps result;
     for (const StoryStep& step : steps) {
@@ -167,10 +175,8 @@ Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubje
         }
         StoryStep whole = joined(StepRun(result).subspan(first), step.kind);
         whole.servers = step.servers;
-        // Another server's term need not be the one that the picture of the refusal shows.
         if (givesWay && isRefusedForItsLog(step) &&
-            (whole.text.source == kHearsOfTerm ||
-             (tellsWhoDeposes(whole.text) && whole.text.arguments.back() != step.text.arguments.front())))
+            (whole.text.source == kHearsOfTerm || (tellsWhoDeposes(whole.text) && !isOfSameAttempt(whole.text, step))))
             whole.text.source = kHearsOfHigherTerm;
         result.resize(first);
         result.push_back(std::move(whole));

@@ -347,6 +347,7 @@ bool learnsCommitsLater(StepRun steps) {
 Steps withShortTexts(Steps steps, const Cluster& end) {
     const bool hasRandomTimeouts = end.timing().electionTimeout.low < end.timing().electionTimeout.high;
     bool isJointExplained = false;
+    bool areLearnersExplained = false;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         Text& text = steps[i].text;
         const bool followsAction = i > 0 && steps[i - 1].kind == Kind::action && steps[i - 1].event == steps[i].event;
@@ -371,6 +372,10 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
             text.source = kWins;
         if (says(text, kNeedsBothMajorities) && std::exchange(isJointExplained, true))
             std::erase(text.next, Text(kNeedsBothMajorities));
+        // A copy on a learner looks like one that counts, so such steps say it again.
+        if (std::any_of(text.next.begin(), text.next.end(), tellsUncounted) &&
+            std::exchange(areLearnersExplained, true) && steps[i].kind != Kind::stuck && steps[i].kind != Kind::caughtUp)
+            std::erase_if(text.next, tellsUncounted);
         if (breaksTie && hasRandomTimeouts)
             addSentences(text, QT_TRANSLATE_NOOP("text", "Random timeouts have broken the tie."));
         // The step of the read says the same in plain words.

@@ -63,15 +63,14 @@ static void nameDifference(const Telling& telling, const ServerSet& before) {
     if (added.size() == 1 && removed.size() == 1)
         step->text = {kReplacesVoter, names};
     else if (!added.empty() && removed.empty())
-        step->text = counted(added.size(), QT_TRANSLATE_NOOP("text", "%1 is to become a voter."),
-                             QT_TRANSLATE_NOOP("text", "%1 are to become voters."), {names.front()});
+        step->text = counted(added.size(), QT_TRANSLATE_NOOP("text", "An operator asks to make %1 a voter."),
+                             QT_TRANSLATE_NOOP("text", "An operator asks to make %1 voters."), {names.front()});
     else if (const auto& learners = telling.event.action->as<action::ChangeConfiguration>()->learners;
              added.empty() && removed.size() == 1 && std::count(learners.begin(), learners.end(), *removed.begin()) > 0)
         step->text = {kIsToBeLearner, {names.back()}};
     else if (added.empty() && !removed.empty() &&
              std::none_of(learners.begin(), learners.end(), [&removed](ServerId id) { return removed.contains(id); }))
-        step->text = counted(removed.size(), QT_TRANSLATE_NOOP("text", "%1 is to leave the cluster."),
-                             QT_TRANSLATE_NOOP("text", "%1 are to leave the cluster."), {names.back()});
+        step->text = {QT_TRANSLATE_NOOP("text", "An operator asks to remove %1."), {names.back()}};
 }
 
 static void tellFailedTransfer(const Telling& telling, const Because& because) {

@@ -21,12 +21,17 @@ std::string enumerated(const std::vector<std::string>& names) {
 std::string serverNames(const ServerSet& servers, const Cluster& cluster) {
     constexpr std::size_t kMostNamed = 8;
     if (servers.size() > kMostNamed)
-        //: After a number above 8
         return number(servers.size()) + asWords(QT_TRANSLATE_NOOP("text", " servers"));
     std::vector<std::string> names;
     for (const ServerId id : servers)
         names.push_back(cluster.nameOf(id));
     return enumerated(names);
+}
+
+std::string countOfVoters(const ServerSet& voters, const Cluster& cluster) {
+    //: After the second number of "2 of 3"
+    return number(voters.size()) + asWords(voters == cluster.servers() ? QT_TRANSLATE_NOOP("text", " servers")
+                                                                       : QT_TRANSLATE_NOOP("text", " voters"));
 }
 
 Text uncountedText(const ServerSet& learners, const Cluster& cluster) {

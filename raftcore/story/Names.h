@@ -18,7 +18,7 @@ inline constexpr const char* kAsksForVotesToo = QT_TRANSLATE_NOOP("text", "%1 as
 inline constexpr const char* kCrashes = QT_TRANSLATE_NOOP("text", "%1 crashes.");
 inline constexpr const char* kRestarts = QT_TRANSLATE_NOOP("text", "%1 restarts.");
 inline constexpr const char* kKeepsMajority =
-    QT_TRANSLATE_NOOP("text", "%1 still reaches a majority: %2 of %3 servers.");
+    QT_TRANSLATE_NOOP("text", "%1 still reaches a majority: %2 of %3.");
 inline constexpr const char* kLacks = QT_TRANSLATE_NOOP("text", "%1 lacks %2.");
 inline constexpr const char* kHasDeleted = QT_TRANSLATE_NOOP("text", "%1 has deleted the conflicting %2.");
 inline constexpr const char* kIsPaused = QT_TRANSLATE_NOOP("text", "%1 is paused.");
@@ -44,9 +44,9 @@ inline constexpr const char* kLearnerDoesNotCount = QT_TRANSLATE_NOOP("text", "T
 inline constexpr const char* kLearnersDoNotCount = QT_TRANSLATE_NOOP("text", "The learners %1 do not count.");
 inline constexpr const char* kLinkIsCut = QT_TRANSLATE_NOOP("text", "The link between %1 and %2 is cut.");
 inline constexpr const char* kIsCutOneWay = QT_TRANSLATE_NOOP("text", "Messages from %1 no longer get to %2.");
-inline constexpr const char* kIsToJoin = QT_TRANSLATE_NOOP("text", "%1 is to join the cluster.");
-inline constexpr const char* kNewVoters = QT_TRANSLATE_NOOP("text", "The voters are to be %1.");
-inline constexpr const char* kReplacesVoter = QT_TRANSLATE_NOOP("text", "%1 is to replace %2 as a voter.");
+inline constexpr const char* kIsToJoin = QT_TRANSLATE_NOOP("text", "An operator asks to add %1.");
+inline constexpr const char* kNewVoters = QT_TRANSLATE_NOOP("text", "An operator asks to change the voters to %1.");
+inline constexpr const char* kReplacesVoter = QT_TRANSLATE_NOOP("text", "An operator asks to replace the voter %2 with %1.");
 inline constexpr const char* kLosesDisk = QT_TRANSLATE_NOOP("text", "%1 loses all that was on its disk.");
 inline constexpr const char* kDiskForgets =
     QT_TRANSLATE_NOOP("text", "%1 crashes, and its disk forgets what it had last written.");
@@ -54,10 +54,12 @@ inline constexpr const char* kTransfers = QT_TRANSLATE_NOOP("text", "%1 begins t
 inline constexpr const char* kHearsNoLeader =
     QT_TRANSLATE_NOOP("text", "%1 hears from no leader, and asks for votes in term %2.");
 inline constexpr const char* kReachesAgain =
-    QT_TRANSLATE_NOOP("text", "%1 reaches a majority again: %2 of %3 servers.");
+    QT_TRANSLATE_NOOP("text", "%1 reaches a majority again: %2 of %3.");
 inline constexpr const char* kReachesAgainInShort = QT_TRANSLATE_NOOP("text", "%1 reaches a majority again.");
 inline constexpr const char* kReachesBothAgain =
     QT_TRANSLATE_NOOP("text", "%1 reaches both majorities again: %2 of the %3 old voters, and %4 of the %5 new.");
+inline constexpr const char* kKeepsBothMajorities =
+    QT_TRANSLATE_NOOP("text", "%1 still reaches both majorities: %2 of the %3 old voters, and %4 of the %5 new.");
 inline constexpr const char* kLacksNewMajority =
     QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the %3 new voters.");
 inline constexpr const char* kLacksOldMajority =
@@ -76,9 +78,9 @@ inline constexpr const char* kGoesDown = QT_TRANSLATE_NOOP("text", "%1 goes down
 inline constexpr const char* kHeartbeatsGoOn =
     QT_TRANSLATE_NOOP("text", "Its heartbeats still reach the others, so they begin no election.");
 inline constexpr const char* kCopiesOnlyTo =
-    QT_TRANSLATE_NOOP("text", "%1 can copy it only to %2, and cannot commit that.");
+    QT_TRANSLATE_NOOP("text", "%1 can copy it only to %2, and so cannot commit it.");
 inline constexpr const char* kCopiesSeveralOnlyTo =
-    QT_TRANSLATE_NOOP("text", "%1 can copy them only to %2, and cannot commit them.");
+    QT_TRANSLATE_NOOP("text", "%1 can copy them only to %2, and so cannot commit them.");
 inline constexpr const char* kLeadsWithoutVote =
     QT_TRANSLATE_NOOP("text", "%1 no longer counts itself, but leads until that is committed.");
 inline constexpr const char* kIsNoVoter = QT_TRANSLATE_NOOP("text", "%1 is no longer a voter, and steps down.");
@@ -122,7 +124,7 @@ inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears 
 inline constexpr const char* kHearsOfTermFrom =
     QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from %3, and steps down.");
 inline constexpr const char* kRejectsOldLeader =
-    QT_TRANSLATE_NOOP("text", "%3 rejects a message of %1, because term %2 has begun. %1 steps down.");
+    QT_TRANSLATE_NOOP("text", "%3 rejects a message from %1, because term %2 has begun. %1 steps down.");
 inline constexpr const char* kTakesOverLate =
     QT_TRANSLATE_NOOP("text", "Only now does %1 get the request to take over, and so it asks for votes in term %2.");
 inline constexpr const char* kTakesOver =
@@ -157,22 +159,22 @@ inline constexpr const char* kNoWinnersBefore = QT_TRANSLATE_NOOP("text", "%1 ea
 inline constexpr const char* kVotesSplit =
     QT_TRANSLATE_NOOP("text", "The votes of term %1 split %2 between %3, so nobody has a majority.");
 inline constexpr const char* kNotHeld = QT_TRANSLATE_NOOP("text", "The new leader does not hold %1.");
-inline constexpr const char* kReachesOnly = QT_TRANSLATE_NOOP("text", "%1 can count on only %2 of %3 servers.");
+inline constexpr const char* kReachesOnly = QT_TRANSLATE_NOOP("text", "%1 can count on only %2 of %3.");
 inline constexpr const char* kHearsOnly =
-    QT_TRANSLATE_NOOP("text", "%1 can count on the answers of only %2 of %3 servers.");
+    QT_TRANSLATE_NOOP("text", "%1 can count on the answers of only %2 of %3.");
 inline constexpr const char* kHeldUnknown =
     QT_TRANSLATE_NOOP("text", "A majority holds %2, but %1 does not know that, and cannot commit yet.");
 inline constexpr const char* kHeldUnheard =
     QT_TRANSLATE_NOOP("text", "A majority holds %2, but their answers do not reach %1. So it is not committed.");
 inline constexpr const char* kCannotCommit =
-    QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 servers it cannot commit.");
+    QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 it cannot commit.");
 inline constexpr const char* kOfEarlierTerm =
-    QT_TRANSLATE_NOOP("text", "%1 of %2 servers hold %3, but it is from an earlier term.");
+    QT_TRANSLATE_NOOP("text", "%1 of %2 hold %3, but it is from an earlier term.");
 inline constexpr const char* kWaitsForNewEntry = QT_TRANSLATE_NOOP(
     "text", "A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.");
 inline constexpr const char* kAbsentCopyCounts = QT_TRANSLATE_NOOP(
     "text", "What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.");
-inline constexpr const char* kIsToBeLearner = QT_TRANSLATE_NOOP("text", "%1 is to become a learner, without a vote.");
+inline constexpr const char* kIsToBeLearner = QT_TRANSLATE_NOOP("text", "An operator asks to make %1 a learner, without a vote.");
 inline constexpr const char* kReadMisses =
     QT_TRANSLATE_NOOP("text", "%1 was committed, but the read does not return it.");
 inline constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
@@ -183,7 +185,7 @@ inline constexpr const char* kExecutedAgain =
     QT_TRANSLATE_NOOP("text", "So the command of entry %1 is executed a second time.");
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
 inline constexpr const char* kOldLeaderRefused =
-    QT_TRANSLATE_NOOP("text", "%1 refuses a message of %2, because its own term is higher.");
+    QT_TRANSLATE_NOOP("text", "%1 refuses a message from %2, because its own term is higher.");
 inline constexpr const char* kOneCommitted = QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and it is committed.");
 inline constexpr const char* kSomeCommitted =
     QT_TRANSLATE_NOOP("text", "A client sends %2 to %1, and they are committed.");
@@ -215,6 +217,19 @@ inline bool tellsWhoDeposes(const Text& sentence) {
     return sentence.source == kHearsOfTermFrom || sentence.source == kRejectsOldLeader;
 }
 
+inline bool tellsMajorityKept(const Text& sentence) {
+    return sentence.source == kKeepsMajority || sentence.source == kKeepsBothMajorities;
+}
+
+inline bool tellsMajorityBack(const Text& sentence) {
+    return sentence.source == kReachesAgain || sentence.source == kReachesBothAgain ||
+           sentence.source == kReachesAgainInShort || sentence.source == kCanElectAgain;
+}
+
+inline bool tellsUncounted(const Text& sentence) {
+    return sentence.source == kLearnerDoesNotCount || sentence.source == kLearnersDoNotCount;
+}
+
 inline bool tellsLastMessage(const Text& sentence) {
     return sentence.source == kLastMessage || sentence.source == kLastMessages;
 }
@@ -236,6 +251,8 @@ enum class Place : std::uint8_t { within, atBeginning };
 /// "x=1, x=2 and “del y”", or "7 commands". An entry whose command is not known is "entry 3".
 std::string commandNames(const std::vector<IndexedEntry>& commands, Place place = Place::within);
 
+/// "3 servers", or "3 voters" if the picture has other servers too.
+std::string countOfVoters(const ServerSet& voters, const Cluster& cluster);
 /// "The learner S4 does not count." Empty if there are none.
 Text uncountedText(const ServerSet& learners, const Cluster& cluster);
 

@@ -388,10 +388,10 @@ void Narrator::observeAction(const Telling& telling) {
             explaining::mayElect(telling.cluster))
             addSentences(step->text, kCanElectAgain);
         addSentences(step->text, isFault ? Text() : backInTimeText(telling, now));
-        // Otherwise a count of three would seem wrong beside a picture of four.
-        addSentences(step->text, uncountedText(learnersOf(telling.cluster), telling.cluster));
-        if (const ServerSet removed = members_.removedButRunning(telling.cluster);
-            !removed.empty() && (now == Prospect::leaderLacksMajority || now == Prospect::electionImpossible))
+        // The picture shows running servers that would seem to make a majority.
+        const bool isStuck = now == Prospect::leaderLacksMajority || now == Prospect::electionImpossible;
+        addSentences(step->text, isStuck ? uncountedText(learnersOf(telling.cluster), telling.cluster) : Text());
+        if (const ServerSet removed = members_.removedButRunning(telling.cluster); !removed.empty() && isStuck)
             addSentences(step->text,
                          counted(removed.size(), QT_TRANSLATE_NOOP("text", "%1 is removed, and does not count."),
                                  QT_TRANSLATE_NOOP("text", "%1 are removed, and do not count."),

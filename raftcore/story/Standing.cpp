@@ -64,12 +64,13 @@ bool mayCommitNewEntries(const Cluster& cluster, ServerId leader) {
            (state.pendingChange || state.configurationIndex <= state.commitIndex || mayCommitAnything(cluster, leader));
 }
 
-/// Such a server looks healthy, so it would seem to be cut off. Empty if no running voter has a full disk.
+/// Such a server looks healthy, so it would seem to be cut off. Empty if no voter within reach has a full disk.
 static Text fullDisksText(const Cluster& cluster, ServerId leader) {
     ServerSet full;
     for (const Host& host : cluster.hosts()) {
         if (host.isActive() && host.diskState == DiskState::full &&
-            cluster.server(leader).configuration.isVoter(host.id()))
+            cluster.server(leader).configuration.isVoter(host.id()) &&
+            (host.id() == leader || explaining::passes(cluster, MessageKind::appendEntries, leader, host.id())))
             full.insert(host.id());
     }
     if (full.empty())
@@ -87,7 +88,8 @@ Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
     const ServerSet reached = reachOf(cluster, asker, request);
     const auto share = [&](const char* sentence, const ServerSet& voters) {
         return Text(sentence,
-                    {cluster.nameOf(asker), number(reached.intersection(voters).size()), number(voters.size())});
+                    {cluster.nameOf(asker), number(reached.intersection(voters).size()),
+                     members.outgoing.empty() ? countOfVoters(voters, cluster) : number(voters.size())});
     };
     const auto isOnlyHalfLinked = [&](const Host& host) {
         return host.isActive() && !reached.contains(host.id()) &&
@@ -128,10 +130,10 @@ static Text powerlessText(const Cluster& cluster, ServerId leader, bool isFinal)
     }
     Text text(isFinal ? kCannotCommit
                       : QT_TRANSLATE_NOOP(
-                            "text", "%1 still leads, but with only %2 of %3 servers it cannot commit new commands."),
+                            "text", "%1 still leads, but with only %2 of %3 it cannot commit new commands."),
               {cluster.nameOf(leader),
                number(reachOf(cluster, leader, MessageKind::appendEntries).intersection(members.voters).size()),
-               number(members.voters.size())});
+               countOfVoters(members.voters, cluster)});
     const auto hears = [&](const Host& host) {
         return host.id() == leader ||
                (host.isActive() && explaining::passes(cluster, MessageKind::appendEntries, leader, host.id()));
@@ -163,18 +165,13 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
         return {};
     const Configuration& members = cluster.server(leader).configuration;
     const ServerSet reached = reachOf(cluster, leader, MessageKind::appendEntries);
-    std::vector<std::string> words{cluster.nameOf(leader)};
-    for (const ServerSet& voters : {members.outgoing, members.voters}) {
-        if (!voters.empty())
-            words.insert(words.end(), {number(reached.intersection(voters).size()), number(voters.size())});
-    }
+    const std::string ofVoters = number(reached.intersection(members.voters).size());
     if (members.outgoing.empty())
-        return {before == Prospect::leaderHasMajority ? kKeepsMajority : kReachesAgain, words};
-    return {before == Prospect::leaderHasMajority
-                ? QT_TRANSLATE_NOOP("text",
-                                    "%1 still reaches both majorities: %2 of the %3 old voters, and %4 of the %5 new.")
-                : kReachesBothAgain,
-            words};
+        return {before == Prospect::leaderHasMajority ? kKeepsMajority : kReachesAgain,
+                {cluster.nameOf(leader), ofVoters, countOfVoters(members.voters, cluster)}};
+    return {before == Prospect::leaderHasMajority ? kKeepsBothMajorities : kReachesBothAgain,
+            {cluster.nameOf(leader), number(reached.intersection(members.outgoing).size()),
+             number(members.outgoing.size()), ofVoters, number(members.voters.size())}};
 }
 
 Text unopposedText(const Cluster& cluster, ServerId follower) {

@@ -63,7 +63,7 @@ Text briefTextOf(const StoryStep& step) {
     const bool isOfSeveral = text.source == kSeveralCrash;
     std::erase_if(text.next,
                   [isOfSeveral, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
-                      return ((each.source == kKeepsMajority || each.source == kCanStillElect) && !isOfSeveral) ||
+                      return ((tellsMajorityKept(each) || each.source == kCanStillElect) && !isOfSeveral) ||
                              (isLong && (each.source == kNotHeld || each.source == kReachesOnly ||
                                          each.source == kHearsOnly || each.source == kLacks));
                   });
@@ -210,9 +210,8 @@ Text shortestTextOf(const StoryStep& step) {
     if (step.kind != Kind::action && !isSending)
         return {};
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
-    const bool hasMajorityAgain = says(step.text, kReachesAgain);
     for (const Text& each : step.text.next) {
-        if (((each.source == kLearnerDoesNotCount || each.source == kLearnersDoNotCount) && !hasMajorityAgain) ||
+        if (tellsUncounted(each) ||
             each.source == kBackInTime || each.source == kBackTooLate || each.source == kIsStillCutOff ||
             each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort ||
             each.source == kHasNoAnswer || each.source == kHeldUnknown || each.source == kCatchesUpFirst)
@@ -248,19 +247,14 @@ Text afterOtherSentences(Text text) {
     return text;
 }
 
-static bool bringsMajorityBack(const Text& text) {
-    return text.source == kReachesAgain || text.source == kReachesBothAgain || text.source == kReachesAgainInShort ||
-           text.source == kCanElectAgain;
-}
-
 /// Whether the last sentence of a step says why the next step is possible, or why it fails.
 static bool explainsNext(const StoryStep& step, const StoryStep& next, bool isAlone) {
     if (!next.isOutcome() || step.text.next.empty())
         return false;
     const Text& last = step.text.next.back();
     const bool takesMajority =
-        step.kind == Kind::action && next.kind == Kind::noMajority && last.source != kKeepsMajority;
-    return last.source == kNoLongerHears || (isAlone && (bringsMajorityBack(last) || takesMajority));
+        step.kind == Kind::action && next.kind == Kind::noMajority && !tellsMajorityKept(last);
+    return last.source == kNoLongerHears || (isAlone && (tellsMajorityBack(last) || takesMajority));
 }
 
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
@@ -271,7 +265,7 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         return {QT_TRANSLATE_NOOP("text", "A client sends %2 to %1 before the election is won, and is refused."),
                 step.text.arguments};
     // The picture has its majority back, so the loss is told as something past.
-    if (const auto back = std::find_if(next.text.next.begin(), next.text.next.end(), bringsMajorityBack);
+    if (const auto back = std::find_if(next.text.next.begin(), next.text.next.end(), tellsMajorityBack);
         isAlone && step.kind == Kind::action && back != next.text.next.end()) {
         Text text = shortestTextOf(step);
         if (step.time == next.time)

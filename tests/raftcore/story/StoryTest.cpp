@@ -80,7 +80,7 @@ TEST_F(Story, APartitionFoldsIntoItsActionsAndOutcomes) {
         "A client sends x=1 to S2, and it is committed.\n"
         "The network splits, and cuts off S2 and S3. S2 still leads, but with only 2 of 5 servers it "
         "cannot commit.\n"
-        "A client sends x=2 to S2. S2 can copy it only to S3, and cannot commit that.\n"
+        "A client sends x=2 to S2. S2 can copy it only to S3, and so cannot commit it.\n"
         "After 2 terms without a winner, S1 wins term 4. S2 has not heard of term 4, and still "
         "acts as leader. The new leader does not hold x=2.\n"
         "A client sends x=3 to S1, and it is committed. x=2 is lost: a different entry is committed in "
@@ -120,7 +120,7 @@ TEST_F(Story, CommandsThatAServerMissesAreOneStep) {
 
 TEST_F(Story, AStuckCommandThatALaterLeaderCommitsIsNeverLost) {
     openShipped("committed-by-the-next-leader");
-    EXPECT_TRUE(says("and cannot commit that") && says("x=1 is committed.")) << all();
+    EXPECT_TRUE(says("and so cannot commit it") && says("x=1 is committed.")) << all();
     EXPECT_FALSE(says("lost"));
 }
 
@@ -179,7 +179,7 @@ TEST_F(Story, NamesWhatAShippedScenarioIsAbout) {
         {"snapshot-for-a-late-server", "S3 installs the snapshot"},
         {"three-become-five", "It needs both majorities, but reaches only 1 of the 3 old voters."},
         {"deaf-leader", "It can count on the answers of only 1 of 3 servers."},
-        {"late-duplicate", "from another message meanwhile, and deletes nothing."},
+        {"late-duplicate", "from another message, and deletes nothing."},
         {"vote-survives", "S2 refuses, because it has already given its vote"},
         {"exactly-once", "does not execute it again"},
         {"election-priority", "waits for a server with a higher priority"},

@@ -195,8 +195,10 @@ private:
         };
         const ServerId first = step.servers.empty() ? 0 : step.servers.front();
         const ServerId leader = now.leader();
-        if (step.kind == StoryKind::stuck)
-            expectNever("cannot commit that", commitsBeyond(first, step.commands.front().index - 1));
+        if (step.kind == StoryKind::stuck) {
+            for (const char* claim : {"cannot commit it", "cannot commit that read"})
+                expectNever(claim, commitsBeyond(first, step.commands.front().index - 1));
+        }
         if (leader != 0) {
             expectNever("cannot commit.", commitsBeyond(leader, now.server(leader).commitIndex));
             expectNever("cannot commit new", commitsBeyond(leader, now.server(leader).persistent.log.lastIndex()));
@@ -270,7 +272,7 @@ TEST(StoryTruth, HoldsInRunsWithFaultsOfEveryKind) {
         readRandomRun(seed, {}, "");
         readRandomRun(tests::Weather::kFirstNewSeed + seed, {}, "");
     }
-    for (const char* claim : {"lost", "caughtUp", "cannot commit that", "cannot commit.", "cannot win",
+    for (const char* claim : {"lost", "caughtUp", "cannot commit it", "cannot commit.", "cannot win",
                               "nobody can be elected", "configuration", "since the leader has nothing else"})
         EXPECT_GT(StoryReader::tried[claim], 0) << claim;
 }

@@ -218,9 +218,9 @@ TEST_F(StepsOfExports, AChangeOfMembersIsToldByWhatChanges) {
             {"at": 400, "do": "changeConfiguration", "voters": [1, 3, 4], "method": "joint"}]})")
              .value());
 
-    EXPECT_FALSE(has(texts(), "The voters are to be")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "change the voters to")) << raft::listOf(texts(), "\n");
     EXPECT_TRUE(has(texts(StepsFor::figure), "S4 joins as a learner"));
-    EXPECT_TRUE(has(texts(StepsFor::figure), "S4 is to replace S2"));
+    EXPECT_TRUE(has(texts(StepsFor::figure), "replace the voter S2 with S4"));
 }
 
 TEST_F(StepsOfExports, APanelOfSeveralActionsSaysNothingThatIsOver) {
@@ -604,7 +604,7 @@ TEST_F(StepsOfExports, AnElectionThatIsUnderWayAtACommandIsToldFirst) {
              .value());
     for (const Texts& told : {texts(), textsOfGif()}) {
         EXPECT_TRUE(has(told, "S4 hears from no leader")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "S2 rejects a message of S4, because term 3 has begun.")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S2 rejects a message from S4, because term 3 has begun.")) << raft::listOf(told, "\n");
     }
 }
 
@@ -687,8 +687,8 @@ TEST_F(StepsOfExports, AFigureOfTwoChangesOfMembersShowsBoth) {
             {"at": 900, "do": "removeServer", "server": 3}], "ends": {"main": 400}})")
              .value());
     for (const char* words :
-         {"S5 is to become a voter", "as a learner", "S3 begins a joint", "S1, S2, S3, S4 and S5 are the voters",
-          "S3 is to leave", "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
+         {"make S5 a voter", "as a learner", "S3 begins a joint", "S1, S2, S3, S4 and S5 are the voters",
+          "remove S3", "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << words;
     EXPECT_EQ(source_->title(), "Changing the members of a Raft cluster");
 }

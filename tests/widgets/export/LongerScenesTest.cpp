@@ -86,7 +86,7 @@ TEST_F(LongerScenes, AShortVideoKeepsEveryCommandOfItsAuthor) {
 TEST_F(LongerScenes, TheRoutineOfJointConsensusGivesWayToOtherActions) {
     actServerThatRejoins();
     EXPECT_FALSE(has(texts(), "appends the new")) << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(has(texts(), "S1 is to join the cluster. It first gets the log as a learner"));
+    EXPECT_TRUE(has(texts(), "An operator asks to add S1. S1 first gets the log as a learner"));
 }
 
 TEST_F(LongerScenes, ElectionsAreNotCountedIfEarlierOnesHaveFailedUncounted) {
@@ -121,7 +121,7 @@ TEST_F(LongerScenes, MessagesForAPausedServerAreSaidToWait) {
 
 TEST_F(LongerScenes, AChangeThatIsStuckSaysSo) {
     actStuckRemoval();
-    EXPECT_TRUE(has({stepWith("S1 is to leave").text}, "It cannot commit the change."));
+    EXPECT_TRUE(has({stepWith("remove S1").text}, "It cannot commit the change."));
 }
 
 TEST_F(LongerScenes, BesideACommitBothMajoritiesAreCountedForThatEntry) {

@@ -362,7 +362,7 @@ TEST_F(MixedScenes, ATimeoutThatDeposesAWorkingLeaderIsSaidToBeEarly) {
 TEST_F(MixedScenes, AVoterThatBecomesALearnerIsNamed) {
     act(R"({"at": 300, "do": "changeConfiguration", "voters": [2, 3, 4], "learners": [1], "method": "joint"})", 80, 4,
         R"({"jointConsensus": true})");
-    EXPECT_TRUE(has(texts(), "S1 is to become a learner, without a vote."));
+    EXPECT_TRUE(has(texts(), "make S1 a learner, without a vote."));
 }
 
 TEST_F(MixedScenes, TheEndOfAnOutageSaysHowFarTheTermHasRisen) {

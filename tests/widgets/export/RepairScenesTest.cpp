@@ -55,7 +55,7 @@ TEST_F(RepairScenes, ADelayedEntryIsSaidToHaveBeenOvertaken) {
         85);
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
         EXPECT_TRUE(has(told, "S2 has caught up")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "got x=1 from another message meanwhile, and deletes nothing. The newer x=2 stays"));
+        EXPECT_TRUE(has(told, "already has x=1 from another message, and deletes nothing. The newer x=2 stays"));
     }
 }
 
