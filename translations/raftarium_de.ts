@@ -22110,18 +22110,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Pause</translation>
     </message>
     <message>
-        <source>in, out</source>
-        <translation>rein, raus</translation>
-    </message>
-    <message>
-        <source>out</source>
-        <translation>raus</translation>
-    </message>
-    <message>
-        <source>in</source>
-        <translation>rein</translation>
-    </message>
-    <message>
         <source>%1 wait</source>
         <translation>%1 warten</translation>
     </message>
@@ -30898,7 +30886,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>in dieser Richtung getrennt</translation>
     </message>
     <message>
-        <source>%1 has no answer from %2, and sends %3 again.</source>
+        <source>%1 has no answer from %2 yet, and sends %3 again.</source>
         <translation>%1 hat keine Antwort von %2 und sendet %3 noch einmal.</translation>
     </message>
     <message>
@@ -31506,10 +31494,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>eine Partition</translation>
     </message>
     <message>
-        <source> partitions</source>
-        <translation> Partitionen</translation>
-    </message>
-    <message>
         <source>a cut link</source>
         <translation>eine getrennte Verbindung</translation>
     </message>
@@ -32013,16 +31997,16 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die gestoppten Server %1 zählen weiter mit.</translation>
     </message>
     <message>
-        <source>%1 reaches both majorities again: %2 of the %3 old voters, and %4 of the %5 new.</source>
-        <translation>%1 erreicht wieder beide Mehrheiten: %2 der %3 alten Wähler und %4 der %5 neuen.</translation>
+        <source>%1 reaches both majorities again.</source>
+        <translation>%1 erreicht wieder beide Mehrheiten.</translation>
     </message>
     <message>
         <source>With CheckQuorum, %1 steps down: it has not heard from a majority for too long.</source>
         <translation>Mit CheckQuorum tritt %1 zurück: Er hat zu lange nichts von einer Mehrheit gehört.</translation>
     </message>
     <message>
-        <source>%1 still reaches both majorities: %2 of the %3 old voters, and %4 of the %5 new.</source>
-        <translation>%1 erreicht noch beide Mehrheiten: %2 der %3 alten Wähler und %4 der %5 neuen.</translation>
+        <source>%1 still reaches both majorities.</source>
+        <translation>%1 erreicht noch beide Mehrheiten.</translation>
     </message>
     <message>
         <source>Joint consensus needs both majorities</source>
@@ -32103,6 +32087,30 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source> voters</source>
         <translation> Wähler</translation>
+    </message>
+    <message>
+        <source>The leader itself is not among them.</source>
+        <translation>Der Leader selbst gehört nicht dazu.</translation>
+    </message>
+    <message>
+        <source>%3 times out, and asks for votes in term %2. %1 hears of that, and steps down.</source>
+        <translation>Der Timer von %3 läuft ab, und %3 bittet in Term %2 um Stimmen. %1 erfährt davon und tritt zurück.</translation>
+    </message>
+    <message>
+        <source>changing partitions</source>
+        <translation>wechselnde Partitionen</translation>
+    </message>
+    <message>
+        <source>send, receive</source>
+        <translation>senden, empfangen</translation>
+    </message>
+    <message>
+        <source>send</source>
+        <translation>senden</translation>
+    </message>
+    <message>
+        <source>receive</source>
+        <translation>empfangen</translation>
     </message>
 </context>
 </TS>

@@ -25266,18 +25266,6 @@ Click to go to the event that wrote it.</source>
         <translation>暂停</translation>
     </message>
     <message>
-        <source>in, out</source>
-        <translation>收、发</translation>
-    </message>
-    <message>
-        <source>out</source>
-        <translation>发</translation>
-    </message>
-    <message>
-        <source>in</source>
-        <translation>收</translation>
-    </message>
-    <message>
         <source>session %1</source>
         <translation>会话 %1</translation>
     </message>
@@ -30866,7 +30854,7 @@ Click to go to the event that wrote it.</source>
         <translation>此方向已切断</translation>
     </message>
     <message>
-        <source>%1 has no answer from %2, and sends %3 again.</source>
+        <source>%1 has no answer from %2 yet, and sends %3 again.</source>
         <translation>%1 没有收到 %2 的回复，于是重新发送 %3。</translation>
     </message>
     <message>
@@ -31474,10 +31462,6 @@ Click to go to the event that wrote it.</source>
         <translation>一次分区</translation>
     </message>
     <message>
-        <source> partitions</source>
-        <translation> 次分区</translation>
-    </message>
-    <message>
         <source>a cut link</source>
         <translation>一条断开的链路</translation>
     </message>
@@ -31981,16 +31965,16 @@ Click to go to the event that wrote it.</source>
         <translation>已停止的 %1 仍然计入。</translation>
     </message>
     <message>
-        <source>%1 reaches both majorities again: %2 of the %3 old voters, and %4 of the %5 new.</source>
-        <translation>%1 又能联系到两个多数派：%3 个旧投票成员中的 %2 个，%5 个新投票成员中的 %4 个。</translation>
+        <source>%1 reaches both majorities again.</source>
+        <translation>%1 又能联系到两个多数派了。</translation>
     </message>
     <message>
         <source>With CheckQuorum, %1 steps down: it has not heard from a majority for too long.</source>
         <translation>由于 CheckQuorum，%1 退位：它太久没有收到多数派的消息。</translation>
     </message>
     <message>
-        <source>%1 still reaches both majorities: %2 of the %3 old voters, and %4 of the %5 new.</source>
-        <translation>%1 仍能联系到两个多数派：%3 个旧投票成员中的 %2 个，%5 个新投票成员中的 %4 个。</translation>
+        <source>%1 still reaches both majorities.</source>
+        <translation>%1 仍能联系到两个多数派。</translation>
     </message>
     <message>
         <source>Joint consensus needs both majorities</source>
@@ -32071,6 +32055,30 @@ Click to go to the event that wrote it.</source>
     <message>
         <source> voters</source>
         <translation> 个投票成员</translation>
+    </message>
+    <message>
+        <source>The leader itself is not among them.</source>
+        <translation>领导者自己不在其中。</translation>
+    </message>
+    <message>
+        <source>%3 times out, and asks for votes in term %2. %1 hears of that, and steps down.</source>
+        <translation>%3 超时，并在任期 %2 请求投票。%1 得知后退位。</translation>
+    </message>
+    <message>
+        <source>changing partitions</source>
+        <translation>不断变化的分区</translation>
+    </message>
+    <message>
+        <source>send, receive</source>
+        <translation>收、发</translation>
+    </message>
+    <message>
+        <source>send</source>
+        <translation>发送</translation>
+    </message>
+    <message>
+        <source>receive</source>
+        <translation>接收</translation>
     </message>
 </context>
 </TS>

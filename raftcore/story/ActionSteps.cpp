@@ -376,8 +376,8 @@ private:
         Text text(kTransfers, {telling_.name(), nameOf(target)});
         const auto isOrder = [](const InFlight& each) { return each.message->kind() == MessageKind::timeoutNow; };
         if (std::any_of(telling_.event.sent.begin(), telling_.event.sent.end(), isOrder))
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "It tells %1 to start an election at once."),
-                                {nameOf(target)}});
+            addSentences(text,
+                         {QT_TRANSLATE_NOOP("text", "It tells %1 to start an election at once."), {nameOf(target)}});
         else if (const Host* host = cluster_.findHost(target);
                  host && host->server.state().persistent.log.lastIndex() < telling_.state().persistent.log.lastIndex())
             addSentences(text, {kCatchesUpFirst, {nameOf(target)}});
@@ -402,7 +402,8 @@ private:
                 voters.insert(id);
             return say({kNewVoters, {serverNames(voters, cluster_)}}, change->voters);
         }
-        return action_.is<action::LeaveJoint>() && say(QT_TRANSLATE_NOOP("text", "An operator asks to end the joint configuration."));
+        return action_.is<action::LeaveJoint>() &&
+               say(QT_TRANSLATE_NOOP("text", "An operator asks to end the joint configuration."));
     }
 
     const Telling& telling_;

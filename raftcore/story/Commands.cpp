@@ -274,7 +274,8 @@ void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, 
         ServerSet reached = reachOf(cluster, id, MessageKind::appendEntries);
         reached.erase(id);
         open.awaited = shortfall.source == kReachesOnly ? reached : ServerSet();
-        addSentences(text, {open.awaited.empty() ? QT_TRANSLATE_NOOP("text", "%1 appends it, but cannot commit it.") : kCopiesOnlyTo,
+        addSentences(text, {open.awaited.empty() ? QT_TRANSLATE_NOOP("text", "%1 appends it, but cannot commit it.")
+                                                 : kCopiesOnlyTo,
                             {telling.name(), serverNames(open.awaited, cluster)}});
         addSentences(text, shortfall);
         addSentences(text,
@@ -346,8 +347,8 @@ void Commands::tellOldTerm(const Telling& telling) {
     oldEntryTerm_ = state.persistent.currentTerm;
     const ServerSet voters = state.configuration.allVoters();
     const std::vector<IndexedEntry> command{{index, open->second.entry}};
-    Text text(kOfEarlierTerm,
-              {number(open->second.holders.intersection(voters).size()), countOfVoters(voters, telling.cluster), commandNames(command)});
+    Text text(kOfEarlierTerm, {number(open->second.holders.intersection(voters).size()),
+                               countOfVoters(voters, telling.cluster), commandNames(command)});
     addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 can commit it only together with an entry of its own term."),
                         {telling.name()}});
     telling.tell(StoryKind::stuck, std::move(text), serversWith(state.id, open->second.holders), command).isMinor =

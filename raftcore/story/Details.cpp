@@ -210,7 +210,8 @@ bool Details::tellSecondCopy(const Telling& telling) {
     return true;
 }
 
-/// Only the first message to each of those followers counts.
+/// Only the first message to each of those followers counts. Others that get the same are named, since a picture shows
+/// their messages too.
 void Details::tellRetry(const Telling& telling) {
     ServerSet again;
     std::vector<IndexedEntry> commands;
@@ -222,13 +223,16 @@ void Details::tellRetry(const Telling& telling) {
         unanswered_.erase(message.to);
         if (commands.empty())
             commands = commandsIn(message);
-        if (!commands.empty() && commands == commandsIn(message))
-            again.insert(message.to);
+    }
+    for (const InFlight& flight : telling.event.sent) {
+        if (!commands.empty() && commands == commandsIn(*flight.message) &&
+            reachOf(telling.cluster, retrier_.first, MessageKind::appendEntries).contains(flight.message->to))
+            again.insert(flight.message->to);
     }
     if (!again.empty() && telling.event.record.kind == EventKind::heartbeat)
         telling.tell(
             StoryKind::detail,
-            {QT_TRANSLATE_NOOP("text", "%1 has no answer from %2, and sends %3 again."),
+            {QT_TRANSLATE_NOOP("text", "%1 has no answer from %2 yet, and sends %3 again."),
              {telling.cluster.nameOf(retrier_.first), serverNames(again, telling.cluster), commandNames(commands)}},
             serversWith(retrier_.first, again), commands);
 }

@@ -25,7 +25,7 @@ Text majorityBackBefore(StepRun run) {
         }
     }
     // Its count is that of an earlier moment.
-    if (text.source == kReachesAgain || text.source == kReachesBothAgain)
+    if (text.source == kReachesAgain)
         text.source = kReachesAgainInShort;
     return text;
 }

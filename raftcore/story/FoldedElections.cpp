@@ -21,9 +21,14 @@ bool isAboutElections(const Steps& steps) {
            std::count_if(steps.begin(), steps.end(), isLeader) <= kMostLeaders;
 }
 
-/// Lets a victory or a refusal say why there was an election, if the candidate's own timeout has begun it.
+/// Lets a victory, a refusal or a leader's stepping down say why there was an election, if the candidate's own timeout
+/// has begun it.
 static void addTimeout(StoryStep& victory, const StoryStep& attempt) {
     Text& text = victory.text;
+    // The attempt has the candidate and the term as its arguments.
+    if (attempt.text.source == kHearsNoLeader && text.source == kHearsOfTermFrom &&
+        attempt.text.arguments == std::vector{text.arguments[2], text.arguments[1]})
+        text.source = kTimesOutAndDeposes;
     if (attempt.text.source == kHearsNoLeader && isRefusedForItsLog(victory) &&
         victory.servers.front() == attempt.servers.front())
         addSentences(text, std::exchange(text, attempt.text));
@@ -134,7 +139,8 @@ Steps withFailuresAsOne(const Steps& steps, const Cluster& names) {
     });
 }
 
-/// Whether a leader was deposed by the candidacy that is refused. Otherwise the picture of the refusal has another term.
+/// Whether a leader was deposed by the candidacy that is refused. Otherwise the picture of the refusal has another
+/// term.
 static bool isOfSameAttempt(const Text& stepDown, const StoryStep& refusal) {
     const auto lack = std::find_if(refusal.text.next.begin(), refusal.text.next.end(),
                                    [](const Text& each) { return each.source == kLacks; });

@@ -372,9 +372,9 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
             text.source = kWins;
         if (says(text, kNeedsBothMajorities) && std::exchange(isJointExplained, true))
             std::erase(text.next, Text(kNeedsBothMajorities));
-        // A copy on a learner looks like one that counts, so such steps say it again.
+        // A learner looks like a help in a commit or an election, so those steps say it again.
         if (std::any_of(text.next.begin(), text.next.end(), tellsUncounted) &&
-            std::exchange(areLearnersExplained, true) && steps[i].kind != Kind::stuck && steps[i].kind != Kind::caughtUp)
+            std::exchange(areLearnersExplained, true) && steps[i].kind == Kind::action)
             std::erase_if(text.next, tellsUncounted);
         if (breaksTie && hasRandomTimeouts)
             addSentences(text, QT_TRANSLATE_NOOP("text", "Random timeouts have broken the tie."));

@@ -87,6 +87,8 @@ void Members::observe(const Telling& telling) {
         followCommits(telling);
     if (!telling.host || telling.host->isGuest())
         return;
+    if (telling.host->id() == stuckLeader_)
+        followStuckChange(telling);
     const Log& log = telling.state().persistent.log;
     for (const Because& because : telling.event.reasons) {
         const bool isAppended =
@@ -116,6 +118,39 @@ ServerSet Members::removedButRunning(const Cluster& cluster) const {
             running.insert(host.id());
     }
     return running;
+}
+
+/// Whether the event's server waits for a confirmation of its configuration that can still come.
+static bool awaitsConfirmation(const Telling& telling) {
+    const ServerState& leader = telling.state();
+    const ServerSet reached = reachOf(telling.cluster, leader.id, MessageKind::appendEntries);
+    for (const ServerId id : reached) {
+        if (const Progress* peer = leader.progressOf(id);
+            id != leader.id && peer && peer->matchIndex < leader.configurationIndex)
+            return true;
+    }
+    return false;
+}
+
+static Text stuckChangeText(const Telling& telling) {
+    Text text(kChangeIsStuck, {telling.name()});
+    addSentences(text, shortfallOf(telling.cluster, telling.host->id(), MessageKind::appendEntries));
+    if (says(text, kLacksNewMajority) && !telling.state().configuration.voters.contains(telling.host->id()))
+        addSentences(text, QT_TRANSLATE_NOOP("text", "The leader itself is not among them."));
+    return text;
+}
+
+/// Only when the entry has got as far as it can does a picture show that it is stuck.
+void Members::followStuckChange(const Telling& telling) {
+    const bool isStuck = leads(*telling.host) && isPredictable(telling.cluster) &&
+                         telling.state().configurationIndex > telling.state().commitIndex &&
+                         !mayCommitNewEntries(telling.cluster, stuckLeader_);
+    if (isStuck && (telling.event.action || awaitsConfirmation(telling)))
+        return;
+    stuckLeader_ = 0;
+    if (isStuck)
+        telling.tell(StoryKind::configuration, stuckChangeText(telling),
+                     serversWith(telling.host->id(), telling.state().configuration.members()));
 }
 
 void Members::tellAppended(const Telling& telling, const Configuration& next) {
@@ -155,10 +190,10 @@ void Members::tellAppended(const Telling& telling, const Configuration& next) {
     // Once for each change of the voters is enough.
     if (!isInForce && text.source != kEndsJoint && (!next.outgoing.empty() || next.voters != committed_.voters))
         addSentences(text, QT_TRANSLATE_NOOP("text", "The change takes effect only when it is applied."));
-    if (isStuck) {
-        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 cannot commit the change."), {telling.name()}});
-        addSentences(text, shortfallOf(cluster, telling.host->id(), MessageKind::appendEntries));
-    }
+    if (isStuck && awaitsConfirmation(telling))
+        stuckLeader_ = telling.host->id();
+    else if (isStuck)
+        addSentences(text, stuckChangeText(telling));
     // An action that adds a learner, or names the same voters again, needs no sentence of its own.
     if (StoryStep* action = telling.actionStep(); action && !learners.empty() && next.voters == committed_.voters &&
                                                   next.outgoing.empty() &&
@@ -181,7 +216,9 @@ void Members::followCommits(const Telling& telling) {
         Text text =
             counted(next->voters.size(), QT_TRANSLATE_NOOP("text", "The change is committed: %1 is the only voter."),
                     kChangeCommitted, {serverNames(next->voters, telling.cluster)});
-        if (const ServerSet gone = before.members().without(next->members()); !gone.empty())
+        // A leader that has removed itself is said to step down.
+        if (const ServerSet gone = before.members().without(next->members());
+            gone.size() > (telling.reason(Reason::leaderRemoved) && gone.contains(telling.host->id()) ? 1U : 0U))
             addSentences(text,
                          counted(gone.size(), QT_TRANSLATE_NOOP("text", "%1 is removed."),
                                  QT_TRANSLATE_NOOP("text", "%1 are removed."), {serverNames(gone, telling.cluster)}));

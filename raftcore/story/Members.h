@@ -29,6 +29,7 @@ inline constexpr const char* kRollsBack =
     QT_TRANSLATE_NOOP("text", "%1 deletes a change of members, and goes back to the voters %2.");
 inline constexpr const char* kChangeCommitted =
     QT_TRANSLATE_NOOP("text", "The change is committed: %1 are the voters.");
+inline constexpr const char* kChangeIsStuck = QT_TRANSLATE_NOOP("text", "%1 cannot commit the change.");
 inline constexpr const char* kMajorityIsNow = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2.");
 
 /// Whether a text says that a leader refuses a change of members.
@@ -45,6 +46,7 @@ public:
 private:
     void tellAppended(const Telling& telling, const Configuration& next);
     void followCommits(const Telling& telling);
+    void followStuckChange(const Telling& telling);
 
     /// The last configuration that is committed, and how far the committed log was searched for it.
     Configuration committed_;
@@ -52,6 +54,8 @@ private:
     ServerSet removed_;
     /// The voters of a change that is not committed yet, if their majority has been told.
     ServerSet counted_;
+    /// The leader whose change cannot be committed, until all within its reach have confirmed the entry; otherwise 0.
+    ServerId stuckLeader_ = 0;
     bool isRollbackTold_ = false;
 };
 

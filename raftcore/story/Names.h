@@ -17,8 +17,7 @@ inline constexpr const char* kAsksForVotes = QT_TRANSLATE_NOOP("text", "%1 asks 
 inline constexpr const char* kAsksForVotesToo = QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2, too.");
 inline constexpr const char* kCrashes = QT_TRANSLATE_NOOP("text", "%1 crashes.");
 inline constexpr const char* kRestarts = QT_TRANSLATE_NOOP("text", "%1 restarts.");
-inline constexpr const char* kKeepsMajority =
-    QT_TRANSLATE_NOOP("text", "%1 still reaches a majority: %2 of %3.");
+inline constexpr const char* kKeepsMajority = QT_TRANSLATE_NOOP("text", "%1 still reaches a majority: %2 of %3.");
 inline constexpr const char* kLacks = QT_TRANSLATE_NOOP("text", "%1 lacks %2.");
 inline constexpr const char* kHasDeleted = QT_TRANSLATE_NOOP("text", "%1 has deleted the conflicting %2.");
 inline constexpr const char* kIsPaused = QT_TRANSLATE_NOOP("text", "%1 is paused.");
@@ -46,20 +45,18 @@ inline constexpr const char* kLinkIsCut = QT_TRANSLATE_NOOP("text", "The link be
 inline constexpr const char* kIsCutOneWay = QT_TRANSLATE_NOOP("text", "Messages from %1 no longer get to %2.");
 inline constexpr const char* kIsToJoin = QT_TRANSLATE_NOOP("text", "An operator asks to add %1.");
 inline constexpr const char* kNewVoters = QT_TRANSLATE_NOOP("text", "An operator asks to change the voters to %1.");
-inline constexpr const char* kReplacesVoter = QT_TRANSLATE_NOOP("text", "An operator asks to replace the voter %2 with %1.");
+inline constexpr const char* kReplacesVoter =
+    QT_TRANSLATE_NOOP("text", "An operator asks to replace the voter %2 with %1.");
 inline constexpr const char* kLosesDisk = QT_TRANSLATE_NOOP("text", "%1 loses all that was on its disk.");
 inline constexpr const char* kDiskForgets =
     QT_TRANSLATE_NOOP("text", "%1 crashes, and its disk forgets what it had last written.");
 inline constexpr const char* kTransfers = QT_TRANSLATE_NOOP("text", "%1 begins to transfer its leadership to %2.");
 inline constexpr const char* kHearsNoLeader =
     QT_TRANSLATE_NOOP("text", "%1 hears from no leader, and asks for votes in term %2.");
-inline constexpr const char* kReachesAgain =
-    QT_TRANSLATE_NOOP("text", "%1 reaches a majority again: %2 of %3.");
+inline constexpr const char* kReachesAgain = QT_TRANSLATE_NOOP("text", "%1 reaches a majority again: %2 of %3.");
 inline constexpr const char* kReachesAgainInShort = QT_TRANSLATE_NOOP("text", "%1 reaches a majority again.");
-inline constexpr const char* kReachesBothAgain =
-    QT_TRANSLATE_NOOP("text", "%1 reaches both majorities again: %2 of the %3 old voters, and %4 of the %5 new.");
-inline constexpr const char* kKeepsBothMajorities =
-    QT_TRANSLATE_NOOP("text", "%1 still reaches both majorities: %2 of the %3 old voters, and %4 of the %5 new.");
+inline constexpr const char* kReachesBothAgain = QT_TRANSLATE_NOOP("text", "%1 reaches both majorities again.");
+inline constexpr const char* kKeepsBothMajorities = QT_TRANSLATE_NOOP("text", "%1 still reaches both majorities.");
 inline constexpr const char* kLacksNewMajority =
     QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the %3 new voters.");
 inline constexpr const char* kLacksOldMajority =
@@ -123,6 +120,8 @@ inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins
 inline constexpr const char* kHearsOfTerm = QT_TRANSLATE_NOOP("text", "%1 hears of term %2, and steps down.");
 inline constexpr const char* kHearsOfTermFrom =
     QT_TRANSLATE_NOOP("text", "%1 hears of term %2 from %3, and steps down.");
+inline constexpr const char* kTimesOutAndDeposes =
+    QT_TRANSLATE_NOOP("text", "%3 times out, and asks for votes in term %2. %1 hears of that, and steps down.");
 inline constexpr const char* kRejectsOldLeader =
     QT_TRANSLATE_NOOP("text", "%3 rejects a message from %1, because term %2 has begun. %1 steps down.");
 inline constexpr const char* kTakesOverLate =
@@ -160,8 +159,7 @@ inline constexpr const char* kVotesSplit =
     QT_TRANSLATE_NOOP("text", "The votes of term %1 split %2 between %3, so nobody has a majority.");
 inline constexpr const char* kNotHeld = QT_TRANSLATE_NOOP("text", "The new leader does not hold %1.");
 inline constexpr const char* kReachesOnly = QT_TRANSLATE_NOOP("text", "%1 can count on only %2 of %3.");
-inline constexpr const char* kHearsOnly =
-    QT_TRANSLATE_NOOP("text", "%1 can count on the answers of only %2 of %3.");
+inline constexpr const char* kHearsOnly = QT_TRANSLATE_NOOP("text", "%1 can count on the answers of only %2 of %3.");
 inline constexpr const char* kHeldUnknown =
     QT_TRANSLATE_NOOP("text", "A majority holds %2, but %1 does not know that, and cannot commit yet.");
 inline constexpr const char* kHeldUnheard =
@@ -174,7 +172,8 @@ inline constexpr const char* kWaitsForNewEntry = QT_TRANSLATE_NOOP(
     "text", "A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.");
 inline constexpr const char* kAbsentCopyCounts = QT_TRANSLATE_NOOP(
     "text", "What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.");
-inline constexpr const char* kIsToBeLearner = QT_TRANSLATE_NOOP("text", "An operator asks to make %1 a learner, without a vote.");
+inline constexpr const char* kIsToBeLearner =
+    QT_TRANSLATE_NOOP("text", "An operator asks to make %1 a learner, without a vote.");
 inline constexpr const char* kReadMisses =
     QT_TRANSLATE_NOOP("text", "%1 was committed, but the read does not return it.");
 inline constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
@@ -214,7 +213,8 @@ inline bool says(const Text& text, const char* sentence) {
 
 /// Such a sentence has the other server as its last argument.
 inline bool tellsWhoDeposes(const Text& sentence) {
-    return sentence.source == kHearsOfTermFrom || sentence.source == kRejectsOldLeader;
+    return sentence.source == kHearsOfTermFrom || sentence.source == kTimesOutAndDeposes ||
+           sentence.source == kRejectsOldLeader;
 }
 
 inline bool tellsMajorityKept(const Text& sentence) {

@@ -12,6 +12,9 @@ namespace raft {
 
 using namespace story;
 
+static constexpr const char* kNoSideHasMajority =
+    QT_TRANSLATE_NOOP("text", "Now no side has a majority, so nobody can be elected.");
+
 static Text openingText(const Cluster& start) {
     Text text;
     if (start.eventCount() > 0 || start.hasGuests())
@@ -321,8 +324,7 @@ static Text lastingTroubleText(const Cluster& cluster, Prospect prospect, bool i
     if (prospect == Prospect::electionPossible)
         return isFault && cluster.leader() == 0 ? kCanStillElect : Text();
     if (prospect == Prospect::leaderLacksMajority && explaining::mayElect(cluster) != wasReplaceable)
-        return wasReplaceable ? QT_TRANSLATE_NOOP("text", "Now no side has a majority, so nobody can be elected.")
-                              : kCanElectAgain;
+        return wasReplaceable ? kNoSideHasMajority : kCanElectAgain;
     const bool isStuck =
         prospect == Prospect::electionImpossible || (prospect == Prospect::leaderLacksMajority && !wasReplaceable);
     return isStuck ? prospectText(cluster, prospect, prospect) : Text();
@@ -383,10 +385,13 @@ void Narrator::observeAction(const Telling& telling) {
     } else if (changesLinks && (now != prospect_ || isHarmless) && now != Prospect::unknown) {
         if (prospect_ == Prospect::electionImpossible && now == Prospect::electionPossible)
             addSentences(step->text, raisedTermText(telling.cluster, elections_.lastWonTerm()));
-        addSentences(step->text, prospectText(telling.cluster, now, prospect_));
-        if (step->text.source == kJoinsSides && now == Prospect::leaderLacksMajority &&
-            explaining::mayElect(telling.cluster))
-            addSentences(step->text, kCanElectAgain);
+        // Joining sides takes no majority from a leader, so its lack of one is no news.
+        const bool enablesElection = step->text.source == kJoinsSides && now == Prospect::leaderLacksMajority &&
+                                     explaining::mayElect(telling.cluster);
+        addSentences(step->text, enablesElection ? kCanElectAgain : prospectText(telling.cluster, now, prospect_));
+        if (now == Prospect::leaderLacksMajority && step->text.source == kSplitsIntoGroups &&
+            !explaining::mayElect(telling.cluster))
+            addSentences(step->text, kNoSideHasMajority);
         addSentences(step->text, isFault ? Text() : backInTimeText(telling, now));
         // The picture shows running servers that would seem to make a majority.
         const bool isStuck = now == Prospect::leaderLacksMajority || now == Prospect::electionImpossible;

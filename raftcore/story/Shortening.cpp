@@ -57,7 +57,8 @@ static int importanceOf(const StoryStep& step) {
         return importanceOf(Kind::committed);
     // Without these, what follows looks like a fault of the program.
     if (step.text.source == kAsksThoughRemoved || step.text.source == kOfEarlierTerm ||
-        step.text.source == kTakesOverLate || says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
+        step.text.source == kTakesOverLate || step.text.source == kChangeIsStuck ||
+        says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);
     if (step.text.source == kTakesOver)
         return importanceOf(Kind::read);

@@ -87,9 +87,8 @@ Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
     const Configuration& members = cluster.server(asker).configuration;
     const ServerSet reached = reachOf(cluster, asker, request);
     const auto share = [&](const char* sentence, const ServerSet& voters) {
-        return Text(sentence,
-                    {cluster.nameOf(asker), number(reached.intersection(voters).size()),
-                     members.outgoing.empty() ? countOfVoters(voters, cluster) : number(voters.size())});
+        return Text(sentence, {cluster.nameOf(asker), number(reached.intersection(voters).size()),
+                               members.outgoing.empty() ? countOfVoters(voters, cluster) : number(voters.size())});
     };
     const auto isOnlyHalfLinked = [&](const Host& host) {
         return host.isActive() && !reached.contains(host.id()) &&
@@ -128,9 +127,9 @@ static Text powerlessText(const Cluster& cluster, ServerId leader, bool isFinal)
         addSentences(text, shortfallOf(cluster, leader, MessageKind::appendEntries));
         return text;
     }
-    Text text(isFinal ? kCannotCommit
-                      : QT_TRANSLATE_NOOP(
-                            "text", "%1 still leads, but with only %2 of %3 it cannot commit new commands."),
+    Text text(isFinal
+                  ? kCannotCommit
+                  : QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 it cannot commit new commands."),
               {cluster.nameOf(leader),
                number(reachOf(cluster, leader, MessageKind::appendEntries).intersection(members.voters).size()),
                countOfVoters(members.voters, cluster)});
@@ -165,13 +164,13 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
         return {};
     const Configuration& members = cluster.server(leader).configuration;
     const ServerSet reached = reachOf(cluster, leader, MessageKind::appendEntries);
-    const std::string ofVoters = number(reached.intersection(members.voters).size());
-    if (members.outgoing.empty())
-        return {before == Prospect::leaderHasMajority ? kKeepsMajority : kReachesAgain,
-                {cluster.nameOf(leader), ofVoters, countOfVoters(members.voters, cluster)}};
-    return {before == Prospect::leaderHasMajority ? kKeepsBothMajorities : kReachesBothAgain,
-            {cluster.nameOf(leader), number(reached.intersection(members.outgoing).size()),
-             number(members.outgoing.size()), ofVoters, number(members.voters.size())}};
+    // The picture of a joint configuration counts confirmations, and other counts would seem to contradict those.
+    if (!members.outgoing.empty())
+        return {before == Prospect::leaderHasMajority ? kKeepsBothMajorities : kReachesBothAgain,
+                {cluster.nameOf(leader)}};
+    return {before == Prospect::leaderHasMajority ? kKeepsMajority : kReachesAgain,
+            {cluster.nameOf(leader), number(reached.intersection(members.voters).size()),
+             countOfVoters(members.voters, cluster)}};
 }
 
 Text unopposedText(const Cluster& cluster, ServerId follower) {

@@ -94,6 +94,8 @@ static Text withoutTimeout(const StoryStep& step) {
             each.source = each.source == kTimesOutWithVote ? kWinsWithVote : kWinsWithVotes;
         else if (each.source == kTimesOutAfterFailure)
             each.source = kWinsAfterFailure;
+        else if (each.source == kTimesOutAndDeposes)
+            each.source = kHearsOfTermFrom;
         if (each.source != kTimerRunsOut && each.source != kTimerRunsOutEarly && each.source != kHearsNoLeader)
             addSentences(text, std::move(each));
     }
@@ -101,7 +103,8 @@ static Text withoutTimeout(const StoryStep& step) {
 }
 
 StoryStep forVideo(StoryStep step) {
-    if (step.kind == Kind::leader || isVictory(step.text) || isRefusedForItsLog(step)) {
+    if (step.kind == Kind::leader || isVictory(step.text) || isRefusedForItsLog(step) ||
+        step.text.source == kTimesOutAndDeposes) {
         step.text = withoutTimeout(step);
     } else if (tellsSendingAndCommit(step)) {
         step.text.next.insert(step.text.next.begin(), commitOf(step));
@@ -153,6 +156,8 @@ static Text shortRefusalOf(const StoryStep& step) {
 }
 
 Text shortestTextOf(const StoryStep& step) {
+    if (step.text.source == kTimesOutAndDeposes)
+        return shortestTextOf(forVideo(step));
     Text text = firstSentenceOf(step.text);
     if (text.source == kHasCaughtUp && says(step.text, kWaitsForNewEntry)) {
         text.source = kCatchesUpInShort;
@@ -164,7 +169,8 @@ Text shortestTextOf(const StoryStep& step) {
         says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) || text.source == kAsksThroughLog ||
         text.source == kLosesQuorum || (text.source == kChangeCommitted && says(step.text, kIsNoVoter)) ||
         text.source == kGoesOn || text.source == kGoesOnLong || says(step.text, kHeartbeatsGoOn) ||
-        says(step.text, kRemembersVote) || std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
+        says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) ||
+        std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
         return commitOf(step);
@@ -211,10 +217,10 @@ Text shortestTextOf(const StoryStep& step) {
         return {};
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
     for (const Text& each : step.text.next) {
-        if (tellsUncounted(each) ||
-            each.source == kBackInTime || each.source == kBackTooLate || each.source == kIsStillCutOff ||
-            each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort ||
-            each.source == kHasNoAnswer || each.source == kHeldUnknown || each.source == kCatchesUpFirst)
+        if (tellsUncounted(each) || each.source == kBackInTime || each.source == kBackTooLate ||
+            each.source == kIsStillCutOff || each.source == kFirstLearner || each.source == kFirstLearners ||
+            each.source == kBeginsJointInShort || each.source == kHasNoAnswer || each.source == kHeldUnknown ||
+            each.source == kCatchesUpFirst)
             addSentences(text, each);
     }
     return text;
@@ -252,8 +258,7 @@ static bool explainsNext(const StoryStep& step, const StoryStep& next, bool isAl
     if (!next.isOutcome() || step.text.next.empty())
         return false;
     const Text& last = step.text.next.back();
-    const bool takesMajority =
-        step.kind == Kind::action && next.kind == Kind::noMajority && !tellsMajorityKept(last);
+    const bool takesMajority = step.kind == Kind::action && next.kind == Kind::noMajority && !tellsMajorityKept(last);
     return last.source == kNoLongerHears || (isAlone && (tellsMajorityBack(last) || takesMajority));
 }
 

@@ -216,6 +216,12 @@ static Text titleOfTransfer(const Search& run) {
     return QT_TRANSLATE_NOOP("text", "A leader tries to hand over");
 }
 
+static bool hasDifferentPartitions(const std::vector<Action>& actions) {
+    const auto first = std::find_if(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Partition>));
+    return std::any_of(first, actions.end(),
+                       [&first](const Action& each) { return each.is<action::Partition>() && each != *first; });
+}
+
 /// "a partition and 2 crashes"
 static std::string faultsIn(const std::vector<Action>& actions) {
     std::vector<std::string> faults;
@@ -228,8 +234,10 @@ static std::string faultsIn(const std::vector<Action>& actions) {
     };
     add(&Action::is<action::Transfer>, QT_TRANSLATE_NOOP("text", "a handover"),
         QT_TRANSLATE_NOOP("text", " handovers"));
-    add(&Action::is<action::Partition>, QT_TRANSLATE_NOOP("text", "a partition"),
-        QT_TRANSLATE_NOOP("text", " partitions"));
+    // It can take several actions to make one partition, so their number says nothing.
+    if (std::any_of(first, actions.end(), std::mem_fn(&Action::is<action::Partition>)))
+        faults.push_back(asWords(hasDifferentPartitions(actions) ? QT_TRANSLATE_NOOP("text", "changing partitions")
+                                                                 : QT_TRANSLATE_NOOP("text", "a partition")));
     add(&Action::is<action::Cut>, QT_TRANSLATE_NOOP("text", "a cut link"), QT_TRANSLATE_NOOP("text", " cut links"));
     add(&Action::is<action::Pause>, QT_TRANSLATE_NOOP("text", "a pause"), QT_TRANSLATE_NOOP("text", " pauses"));
     add(&Action::is<action::Stop>, QT_TRANSLATE_NOOP("text", "a crash"), QT_TRANSLATE_NOOP("text", " crashes"));
@@ -265,13 +273,14 @@ static Text titleOfMembers(const Search& run, const std::vector<Action>& actions
     const auto changes = std::count_if(run.steps.begin(), run.steps.end(), endsChange);
     if (run.follows(run.saying(story::kAsksThoughRemoved), StoryKind::stepsDown) && changes <= 1 && faults <= 1)
         return QT_TRANSLATE_NOOP("text", "A removed server disturbs the cluster");
-    if (run.says(story::kIsNoVoter) && changes == 1)
+    const bool lacksOneMajority = run.mentions(story::kLacksNewMajority) || run.mentions(story::kLacksOldMajority);
+    if (run.says(story::kIsNoVoter) && changes == 1 && !lacksOneMajority)
         return QT_TRANSLATE_NOOP("text", "A leader removes itself, and then steps down");
     if (run.says(story::kRollsBack) && changes == 0)
         return QT_TRANSLATE_NOOP("text", "A change of members can be undone until it is committed");
     if (run.says(story::kIsToBeLearner) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A voter becomes a learner, and no longer counts");
-    if (run.mentions(story::kLacksNewMajority) || run.mentions(story::kLacksOldMajority))
+    if (lacksOneMajority)
         return QT_TRANSLATE_NOOP("text", "Joint consensus needs both majorities");
     if (const auto change = run.saying(story::kChangeCommitted); run.follows(change, StoryKind::stuck) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A change of members changes what a majority is");
@@ -381,12 +390,6 @@ static bool onlyChecksOutcome(const Search& run, const std::vector<Action>& acti
            std::none_of(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Read>));
 }
 
-static bool hasDifferentPartitions(const std::vector<Action>& actions) {
-    const auto first = std::find_if(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Partition>));
-    return std::any_of(first, actions.end(),
-                       [&first](const Action& each) { return each.is<action::Partition>() && each != *first; });
-}
-
 static bool hasOnlyOneCut(const std::vector<Action>& actions) {
     return std::count_if(actions.begin(), actions.end(), disturbs) == 1 &&
            std::find_if(actions.begin(), actions.end(), disturbs)->is<action::Cut>();
@@ -450,12 +453,13 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
     const auto deposing = std::find_if(leading, steps.end(), isByHand);
     const bool isDeposedByHand = deposing != steps.end() && deposing->text.source == story::kTimerRunsOut &&
                                  run.next(deposing, StoryKind::stepsDown) < run.next(deposing, StoryKind::leader);
-    if (hasMixedFaults(actions) || (isDeposedByHand && std::any_of(actions.begin(), actions.end(), disturbs)) ||
-        (hasDifferentPartitions(actions) && (nextLeader != steps.end() || !commitsWithoutDifferentServers(run))))
-        return titleOfFaults(actions);
     // Somebody had to bring a majority back.
     const bool waitsForMajority =
         noMajority < nextLeader && nextLeader != steps.end() && std::any_of(noMajority, nextLeader, isFault);
+    if (hasMixedFaults(actions) || (isDeposedByHand && std::any_of(actions.begin(), actions.end(), disturbs)) ||
+        (hasDifferentPartitions(actions) && !waitsForMajority &&
+         (nextLeader != steps.end() || !commitsWithoutDifferentServers(run))))
+        return titleOfFaults(actions);
     if (run.first(StoryKind::stuck) < nextLeader && noMajority < nextLeader)
         return QT_TRANSLATE_NOOP("text", "Without a majority, no commit and no election");
     if (run.follows(noMajority, StoryKind::stepsDown))

@@ -156,7 +156,7 @@ TEST_F(ActedScenes, CommandsAreStepsOfTheirOwnIfNothingElseHappens) {
     EXPECT_TRUE(has(texts(), "sends x=1 and x=2 to"));
 }
 
-TEST_F(ActedScenes, ALearnerIsSaidNotToCountAndItsEntryHasAName) {
+TEST_F(ActedScenes, ALearnerIsNotCountedAndItsEntryHasAName) {
     settings_.paper = QSizeF(kPage, 0);
     act(write(250, "x=1") +
             R"(, {"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"},
@@ -164,7 +164,7 @@ TEST_F(ActedScenes, ALearnerIsSaidNotToCountAndItsEntryHasAName) {
             write(600, "x=2") + ", " + write(700, "x=3") + ", " + write(800, "x=4"),
         180, 3, R"({"jointConsensus": true})");
     EXPECT_EQ(source_->title(), "A learner gets the log, but does not count");
-    EXPECT_TRUE(has(texts(), "2 of 3 servers. The learner S4 does not count."));
+    EXPECT_TRUE(has(texts(), "2 of 3 voters."));
     EXPECT_GT(std::ranges::count(wordsOfFigure(), "learner"), 3);
 }
 

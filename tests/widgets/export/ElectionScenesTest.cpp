@@ -89,7 +89,7 @@ TEST_F(ElectionScenes, AJointConfigurationCountsBothMajoritiesAfterARestart) {
            {"event": 96, "time": 645040, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [], "method": "joint"},
            {"event": 134, "time": 890410, "do": "restart", "server": 1})",
         154, 5);
-    EXPECT_TRUE(has(texts(), "both majorities again: 4 of the 5 old voters, and 2 of the 3 new."));
+    EXPECT_TRUE(has(texts(), "both majorities again."));
     EXPECT_EQ(source_->title(), "Joint consensus needs both majorities");
 }
 
@@ -448,6 +448,21 @@ TEST_F(ElectionScenes, AMajorityThatIsBackAtOnceIsNotMissedForAWhile) {
         81);
     EXPECT_TRUE(has(texts(StepsFor::figure), "S2 crashes. S1 restarts."))
         << raft::listOf(texts(StepsFor::figure), "\n");
+}
+
+TEST_F(ElectionScenes, TheTimeoutThatDeposesALeaderIsToldOnce) {
+    act(R"({"at": 407, "do": "block", "from": 3}, )" + write(407, "x=1"), 80);
+    for (const Texts& told : {texts(), texts(StepsFor::figure)})
+        EXPECT_TRUE(has(told, "S1 times out, and asks for votes in term 2. S3 hears of that, and steps down."));
+    EXPECT_TRUE(has(textsOfGif(), "S1 times out, and asks for votes. S3 hears of term 2 from S1"));
+}
+
+TEST_F(ElectionScenes, AStepNamesNoTermThatItsPictureHasLeftBehind) {
+    act(R"({"event": 53, "time": 427385, "do": "partition", "groups": [[4, 5]]},
+           {"event": 68, "time": 529582, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 246, "time": 1495305, "do": "healAll"})",
+        446, 5);
+    EXPECT_TRUE(stepWith("S4 gets no vote").text.starts_with("S3 hears of a higher term, and steps down."));
 }
 
 } // namespace raftarium

@@ -133,7 +133,7 @@ TEST_F(StepsOfExports, ARetryAndASecondCopyAreTold) {
             {"at": 350, "do": "submit", "server": 3, "command": "set stock 7"},
             {"do": "duplicate", "message": "AppendEntries", "to": 1}], "ends": {"main": 70}})")
              .value());
-    EXPECT_TRUE(has(texts(), "S3 has no answer from S1 and S2, and sends stock=8 again.")) << raft::listOf(texts());
+    EXPECT_TRUE(has(texts(), "S3 has no answer from S1 and S2 yet, and sends stock=8 again.")) << raft::listOf(texts());
     EXPECT_EQ(arrowsOfStep("again").size(), 2U);
     EXPECT_EQ(arrowsOfStep("duplicated").size(), 2U);
     EXPECT_TRUE(has(texts(), "S1 has stored the first, so this one changes nothing."));
@@ -532,7 +532,7 @@ TEST_F(StepsOfExports, ALeaderThatHasHandedOverIsShutDownAndNotCrashed) {
         return texts();
     };
     EXPECT_TRUE(has(stoppedAt("600"), "S3 is shut down."));
-    EXPECT_TRUE(has(texts(StepsFor::figure), "at once, without a timeout"));
+    EXPECT_TRUE(has(texts(StepsFor::figure), "to start an election at once"));
     EXPECT_TRUE(has(stoppedAt("501"), "S3 crashes")) << "it still leads then";
 }
 
@@ -663,7 +663,7 @@ TEST_F(StepsOfExports, ARefusedChangeGivesWayToThoseThatHappen) {
     EXPECT_TRUE(std::ranges::any_of(listedSteps(*source_, always).value(), [](const ExportedStep& each) {
         return each.text.find("refuses the change") != std::string::npos;
     }));
-    for (const char* change : {"S1, S2, S3, S4 and S5 are the voters.", "S3 is removed."})
+    for (const char* change : {"S1, S2, S3, S4 and S5 are the voters.", "S3 is no longer a voter"})
         EXPECT_TRUE(has(texts(StepsFor::figure), change)) << raft::listOf(texts(StepsFor::figure), "\n");
 }
 
@@ -687,8 +687,8 @@ TEST_F(StepsOfExports, AFigureOfTwoChangesOfMembersShowsBoth) {
             {"at": 900, "do": "removeServer", "server": 3}], "ends": {"main": 400}})")
              .value());
     for (const char* words :
-         {"make S5 a voter", "as a learner", "S3 begins a joint", "S1, S2, S3, S4 and S5 are the voters",
-          "remove S3", "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
+         {"make S5 a voter", "as a learner", "S3 begins a joint", "S1, S2, S3, S4 and S5 are the voters", "remove S3",
+          "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << words;
     EXPECT_EQ(source_->title(), "Changing the members of a Raft cluster");
 }

@@ -121,7 +121,7 @@ TEST_F(LongerScenes, MessagesForAPausedServerAreSaidToWait) {
 
 TEST_F(LongerScenes, AChangeThatIsStuckSaysSo) {
     actStuckRemoval();
-    EXPECT_TRUE(has({stepWith("remove S1").text}, "It cannot commit the change."));
+    EXPECT_TRUE(has(texts(), "cannot commit the change."));
 }
 
 TEST_F(LongerScenes, BesideACommitBothMajoritiesAreCountedForThatEntry) {

@@ -225,4 +225,15 @@ TEST_F(MessageScenes, AHealingSaysThatHeartbeatsLeaveAStrayEntry) {
               "The network heals. S4 keeps x=1, since the leader has nothing else in its place.");
 }
 
+TEST_F(MessageScenes, BesideADroppedCopyTheOtherOneIsStillOnItsWay) {
+    act(R"({"event": 19, "time": 324443, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 20, "time": 324443, "do": "drop", "id": 18},
+           {"event": 21, "time": 331495, "do": "submit", "server": "leader", "command": "set y 2"})",
+        44);
+    const auto goesToFirst = [](const auto& each) { return each.message.message->to == 1 && !each.isLost; };
+    for (const char* step : {"is dropped", "sends y=2"})
+        EXPECT_TRUE(std::ranges::any_of(arrowsOfStep(step), goesToFirst)) << step;
+    EXPECT_TRUE(has(texts(), "S3 has no answer from S1 and S2 yet, and sends x=1 again."));
+}
+
 } // namespace raftarium

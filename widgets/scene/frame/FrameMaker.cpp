@@ -275,16 +275,27 @@ static void dropCrossesOnOtherArrows(std::vector<FigureArrow>& arrows) {
     });
 }
 
-/// Beside a commit, a healthy follower whose copy is still on its way would seem to be left out.
-static void addCopiesUnderWay(raft::ServerId leader, const raft::Cluster& cluster, std::vector<FigureArrow>& arrows) {
+/// A healthy follower whose copy of the entries up to `last` is still on its way would seem to be left out.
+static void addCopiesUnderWay(raft::ServerId leader, raft::Index last, const raft::Cluster& cluster,
+                              std::vector<FigureArrow>& arrows) {
     for (const raft::InFlight& flight : cluster.inFlight()) {
         const auto* request = std::get_if<raft::AppendEntries>(&flight.message->body);
         const raft::Host* receiver = cluster.findHost(flight.message->to);
         if (request && !request->entries.empty() && flight.message->from == leader &&
             flight.fate == raft::LossReason::none && receiver && receiver->isActive() &&
-            receiver->server.state().persistent.log.lastIndex() < cluster.server(leader).commitIndex)
+            receiver->server.state().persistent.log.lastIndex() < last)
             arrows.push_back({flight});
     }
+}
+
+/// The leader whose entries an action drops, or who gets a command; 0 for other events.
+static raft::ServerId leaderActedOn(const raft::Event& last) {
+    if (!last.action)
+        return 0;
+    if (last.action->is<raft::action::Drop>() && last.message &&
+        last.message->message->kind() == raft::MessageKind::appendEntries)
+        return last.message->message->from;
+    return (last.record.marks & raft::mark::kClient) != 0 ? last.record.server : 0;
 }
 
 static constexpr std::uint16_t kMajorityMarks = raft::mark::kLeader | raft::mark::kCommit;
@@ -372,7 +383,7 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
         addOtherCopies(last, cluster, history, book_, arrows);
     const raft::Message& deciding = *last.message->message;
     if (deciding.isReply() && (last.record.marks & raft::mark::kCommit) != 0)
-        addCopiesUnderWay(deciding.to, cluster, arrows);
+        addCopiesUnderWay(deciding.to, cluster.server(deciding.to).commitIndex, cluster, arrows);
     if (deciding.isReply() && (last.record.marks & kMajorityMarks) != 0)
         addRestOfMajority(deciding, cluster, history, book_, arrows);
     else if (deciding.kind() == raft::MessageKind::requestVoteReply)
@@ -402,20 +413,22 @@ void FrameMaker::addArrows(Frame& frame, Arrows which) const {
     // When an election is decided, the votes that have counted matter more than those that come too late.
     if ((wanted.empty() && which != Arrows::none) || (which == Arrows::withoutHeartbeats && frame.victory.winner != 0))
         wanted = arrowsOfLastEvent(frame.cluster);
+    const raft::EventIndex events = frame.cluster.eventCount();
+    if (const raft::ServerId leader = events > 0 ? leaderActedOn(book_.at(events - 1).event) : 0;
+        which == Arrows::ofLastEvent && frame.cluster.findHost(leader))
+        addCopiesUnderWay(leader, frame.cluster.server(leader).persistent.log.lastIndex(), frame.cluster, wanted);
     // An author blocks messages only to set up what the caption describes.
     std::erase_if(wanted, [which](const FigureArrow& each) {
         return which == Arrows::withoutHeartbeats && each.isLost && each.message.fate != raft::LossReason::cut;
     });
     // Its receiver is back in time, or the link heals. So neither a cross nor an arrow would be true.
     std::erase_if(wanted, [&](const FigureArrow& each) {
-        return which == Arrows::ofLastEvent && each.isLost &&
-               arrivesLater(each.message, frame.cluster.eventCount(), timeline_.history());
+        return which == Arrows::ofLastEvent && each.isLost && arrivesLater(each.message, events, timeline_.history());
     });
     std::set<std::pair<raft::ServerId, raft::ServerId>> ways;
     std::erase_if(wanted, [&ways](const FigureArrow& each) {
         return !ways.emplace(each.message.message->from, each.message.message->to).second;
     });
-    const raft::EventIndex events = frame.cluster.eventCount();
     const raft::PlacedAction* last = events > 0 ? timeline_.history().actionAt(events - 1) : nullptr;
     if (which == Arrows::ofLastEvent && last && last->action.is<raft::action::Duplicate>() && wanted.size() == 1)
         wanted.push_back(FigureArrow(wanted.front()));

@@ -28,9 +28,10 @@ std::string speedWords(std::uint32_t speed, const Words& words) {
 std::string blockedWords(const ServerFact& fact, const Words& words) {
     if (!fact.blockedKind.empty())
         return fact.blockedKind;
-    return words.say(fact.blockedOut && fact.blockedIn ? QT_TRANSLATE_NOOP("text", "in, out")
-                     : fact.blockedOut                 ? QT_TRANSLATE_NOOP("text", "out")
-                                                       : QT_TRANSLATE_NOOP("text", "in"));
+    // These follow a sign that forbids them.
+    return words.say(fact.blockedOut && fact.blockedIn ? QT_TRANSLATE_NOOP("text", "send, receive")
+                     : fact.blockedOut                 ? QT_TRANSLATE_NOOP("text", "send")
+                                                       : QT_TRANSLATE_NOOP("text", "receive"));
 }
 
 double widthOf(const Badge& badge, double reach, double font, const TextMeasure& measure) {

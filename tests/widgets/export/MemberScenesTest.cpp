@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/widgets/export/ActedScenes.h"
+
+// Scenes that turn on who counts for a majority: voters, learners, and the sides of a partition.
+
+namespace raftarium {
+
+class MemberScenes : public ActedScenes {
+protected:
+    MemberScenes() { settings_.endsOnOutcome = true; }
+
+    void actStalledRemovalOfLeader() {
+        act(R"({"event": 25, "time": 386395, "do": "pause", "server": 1},
+               {"event": 36, "time": 490891, "do": "setOptions", "jointConsensus": true},
+               {"event": 37, "time": 490891, "do": "changeConfiguration", "voters": [1, 2], "method": "joint"},
+               {"event": 75, "time": 938746, "do": "resume", "server": 1},
+               {"event": 131, "time": 1415037, "do": "submit", "server": "leader", "command": "set x 1"})",
+            153);
+    }
+    void actThreeSides() {
+        act(R"({"at": 497, "do": "partition", "groups": [[1, 2]]}, {"do": "partition", "groups": [[1, 2], [3], [4, 5]]},
+               {"at": 1069, "do": "healAll"}, {"do": "partition", "groups": [[3]]})",
+            220, 5);
+    }
+};
+
+TEST_F(MemberScenes, AStalledChangeIsShownWhenItHasGotAsFarAsItCan) {
+    actStalledRemovalOfLeader();
+    const raft::Cluster then = history().stateAfter(stepWith("cannot commit the change").moment.events);
+    EXPECT_EQ(then.server(3).progressOf(2)->matchIndex, 1U);
+    EXPECT_EQ(then.committed().lastIndex(), 0U);
+}
+
+TEST_F(MemberScenes, EachExportSaysWhyARemovalOfTheLeaderStalls) {
+    actStalledRemovalOfLeader();
+    EXPECT_EQ(source_->title(), "Joint consensus needs both majorities");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "only 1 of the 2 new voters. The leader itself is not among them."))
+            << raft::listOf(told, "\n");
+}
+
+TEST_F(MemberScenes, ThreeSidesWithoutAMajorityElectNobodyUntilTwoJoin) {
+    actThreeSides();
+    EXPECT_EQ(source_->title(), "No election without a majority");
+    EXPECT_TRUE(has({stepWith("splits into").text}, "Now no side has a majority"));
+    EXPECT_EQ(stepWith("joins").text,
+              "The network changes, and joins S1, S2, S4 and S5 on one side. A majority can elect a leader again.");
+}
+
+TEST_F(MemberScenes, TheFullDiskOfACutOffServerIsNotBlamed) {
+    act(R"({"at": 400, "do": "disk", "server": 1, "state": "full"}, {"do": "partition", "groups": [[3]]}, )" +
+            write(420, "x=1"),
+        40);
+    EXPECT_FALSE(has(texts(), "runs, but its disk is full")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "with only 1 of 3 servers"));
+}
+
+} // namespace raftarium
