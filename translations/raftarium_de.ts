@@ -8771,6 +8771,10 @@ Szenario: %3
         <source>A step with half a tick has no picture. The next one&apos;s text names it.</source>
         <translation>Ein halb angehakter Schritt hat kein Bild. Der Text des nächsten nennt ihn.</translation>
     </message>
+    <message>
+        <source>The steps go on beyond where you paused. “To” can end them earlier.</source>
+        <translation>Die Schritte gehen über die Stelle hinaus, an der du angehalten hast. Mit „Bis“ enden sie früher.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportJob</name>

@@ -8756,6 +8756,10 @@ Scenario: %3
         <source>A step with half a tick has no picture. The next one&apos;s text names it.</source>
         <translation>半勾选的步骤没有自己的图，由下一步的文字提到。</translation>
     </message>
+    <message>
+        <source>The steps go on beyond where you paused. “To” can end them earlier.</source>
+        <translation>这些步骤超出了你暂停的位置。可以用“到”让它们提前结束。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportJob</name>

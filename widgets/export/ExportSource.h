@@ -42,7 +42,9 @@ struct ExportedStep {
     bool isStanding = false;
     /// Whether the text of the next picture begins with it, unless the author says otherwise.
     bool isNamed = false;
-    /// If `text` begins with actions that have no picture: the words without them. A caption replaces only these.
+    /// If `text` begins with actions that have no picture: the words for them, and the rest. A caption replaces the
+    /// rest.
+    std::string textOfActions{};
     std::string textAfterActions{};
 
     [[nodiscard]] const std::string& editableText() const { return textAfterActions.empty() ? text : textAfterActions; }

@@ -161,7 +161,12 @@ private:
         for (const raft::StoryStep* each : named)
             listing(*each).isNamed = true;
         std::string whole = textAfter(named, step);
-        std::erase_if(named, [this](const auto* each) { return isUsersAction(*each) && !listing(*each).isCaption; });
+        const auto stays = [this](const auto* each) { return isUsersAction(*each) && !listing(*each).isCaption; };
+        raft::Text actions;
+        for (const raft::StoryStep* each : named)
+            raft::addSentences(actions, stays(each) ? raft::mentionOf(*each, step, named.size() == 1) : raft::Text());
+        listing(step).textOfActions = pictureWords().say(actions);
+        std::erase_if(named, stays);
         listing(step).textAfterActions = textAfter(named, step);
         listing(step).text = std::move(whole);
     }

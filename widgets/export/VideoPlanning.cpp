@@ -124,6 +124,7 @@ void proposeTold(ExportSource& source, const std::vector<scene::ScriptStep>& tol
             listed = steps.insert(listed, {.moment = moment, .text = {}, .tick = source.tickAt(moment)});
         listed->isProposed = true;
         // The list also has the words on the way to a step, but an author's text does not replace them.
+        listed->textOfActions = each.text.before;
         if (!each.text.before.empty())
             listed->textAfterActions = listed->isCaption ? listed->text : each.text.main;
         if (!listed->isCaption || !each.text.before.empty())

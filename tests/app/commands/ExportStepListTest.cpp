@@ -6,6 +6,7 @@
 #include "tests/app/commands/ExportingFixture.h"
 #include "widgets/export/Export.h"
 
+#include <QLabel>
 #include <QPlainTextEdit>
 
 // The list of steps in the export dialog.
@@ -172,6 +173,9 @@ TEST_F(EditingSteps, TheEditorLeavesOutTheActionsThatStayBeforeItsWords) {
     QTest::keyClick(list_, Qt::Key_Return);
     auto* editor = list_->findChildren<QPlainTextEdit*>().constLast();
     const QString offered = editor->toPlainText();
+    const QString inFront = editor->findChild<QLabel*>()->text();
+    EXPECT_EQ(editor->viewport()->x(), editor->findChild<QLabel*>()->x());
+    EXPECT_GT(editor->viewport()->y(), editor->findChild<QLabel*>()->geometry().bottom());
     QTest::keyClick(editor, Qt::Key_Return);
     waitForPreview();
     EXPECT_EQ(list_->item(row)->text(), proposed) << "nothing was typed";
@@ -179,6 +183,7 @@ TEST_F(EditingSteps, TheEditorLeavesOutTheActionsThatStayBeforeItsWords) {
     reword(row, "Mine.");
     const QString staying = list_->item(row)->text().section('.', 0, 0);
     EXPECT_TRUE(list_->item(row)->text().endsWith(". Mine.")) << list_->item(row)->text().toStdString();
+    EXPECT_EQ(list_->item(row)->text().toStdString(), inFront.toStdString() + " Mine.");
     EXPECT_FALSE(offered.isEmpty() || offered.contains(staying)) << offered.toStdString();
 }
 
@@ -229,6 +234,7 @@ TEST_F(EditingSteps, StepsAfterTheMomentOfPausingCanBeEditedToo) {
     electLeader();
     chooseFromStage(scene::serverId(cluster().leader()), {qPrintable(QString("Stop S%1").arg(cluster().leader()))});
     openSteps(ExportPurpose::paper);
+    EXPECT_TRUE(dialog_->findChild<QLabel*>("aheadHint")->isVisible());
     const int last = list_->count() - 1;
     const qsizetype proposed = ticked().size();
     toggle(last);
@@ -237,6 +243,7 @@ TEST_F(EditingSteps, StepsAfterTheMomentOfPausingCanBeEditedToo) {
     reword(last, "Mine");
     EXPECT_TRUE(ticked().contains("Mine"));
     EXPECT_NE(cluster().leader(), 0U) << "the run has gone on to that step";
+    EXPECT_FALSE(dialog_->findChild<QLabel*>("aheadHint")->isVisible());
 }
 
 TEST_F(EditingSteps, AProposalIsNotRememberedAsAChoice) {

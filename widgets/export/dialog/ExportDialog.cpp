@@ -57,6 +57,7 @@ static QString titleOfRun(const ExportDialog::Offer& run, const Session& session
 
 ExportDialog::ExportDialog(Session& session, const ViewState& view, std::vector<Offer> offers, QWidget* parent)
     : QDialog(parent)
+    , session_(session)
     , offers_(std::move(offers))
     , purposes_(new ExportPurposes)
     , subjects_(named("subject", new QComboBox))
@@ -84,7 +85,7 @@ ExportDialog::ExportDialog(Session& session, const ViewState& view, std::vector<
     grid->addWidget(preview_, 0, 1);
     grid->addLayout(slider, 1, 1);
     grid->addWidget(choices_, 2, 1, 1, 2);
-    grid->addWidget(makeSteps(session), 0, 2, 2, 1);
+    grid->addWidget(makeSteps(), 0, 2, 2, 1);
     grid->addLayout(makeFoot(), 3, 0, 1, 3);
     grid->setRowStretch(0, 1);
     grid->setColumnStretch(1, 1);
@@ -134,7 +135,7 @@ QLayout* ExportDialog::makeSide() {
     return column;
 }
 
-QWidget* ExportDialog::makeSteps(Session& session) {
+QWidget* ExportDialog::makeSteps() {
     auto* box = new QWidget;
     QLabel* hint = makeParagraph("stepsHint", tr("Tick the steps to show. Double-click one to reword it."));
     hint->setBuddy(steps_);
@@ -145,11 +146,14 @@ QWidget* ExportDialog::makeSteps(Session& session) {
     column->addWidget(steps_, 1);
     namedHint_ =
         makeParagraph("namedHint", tr("A step with half a tick has no picture. The next one's text names it."));
-    namedHint_->hide();
-    column->addWidget(namedHint_);
+    aheadHint_ = makeParagraph("aheadHint", tr("The steps go on beyond where you paused. “To” can end them earlier."));
+    for (QLabel* each : {namedHint_, aheadHint_}) {
+        each->hide();
+        column->addWidget(each);
+    }
     connect(steps_, &QListWidget::itemSelectionChanged, this, &ExportDialog::showSelectedStep);
     connect(steps_, &ExportStepList::tickWanted, this, &ExportDialog::tickWanted);
-    connect(steps_, &ExportStepList::captionWanted, &session, &Session::setCaptionAt);
+    connect(steps_, &ExportStepList::captionWanted, &session_, &Session::setCaptionAt);
     connect(steps_, &QListWidget::itemChanged, this, &ExportDialog::renew);
     return box;
 }
@@ -290,6 +294,7 @@ void ExportDialog::showPlan(const std::shared_ptr<PlannedExport>& plan, const QS
     showProblem(problem);
     steps_->showSteps(plan->steps);
     namedHint_->setVisible(std::ranges::any_of(plan->steps, &ExportedStep::isOnlyNamed));
+    aheadHint_->setVisible(plan->source && isRun() && plan->source->to() > session_.shown());
     // An export can go on beyond the window's moment, and what happens there can change its title.
     if (plan->source && isRun() && plan->settings.ownTitle.empty())
         ownTitle_->setPlaceholderText(QString::fromStdString(plan->source->title()));

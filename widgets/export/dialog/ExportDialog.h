@@ -74,7 +74,7 @@ protected:
 
 private:
     QLayout* makeSide();
-    QWidget* makeSteps(Session& session);
+    QWidget* makeSteps();
     QLayout* makeFoot();
     [[nodiscard]] const Offer& offer() const;
     [[nodiscard]] bool isRun() const;
@@ -93,6 +93,7 @@ private:
     void detach();
     void setBusy(bool isBusy);
 
+    Session& session_;
     std::vector<Offer> offers_;
     /// It stays while a purpose allows only the run.
     int wantedOffer_ = 0;
@@ -109,6 +110,7 @@ private:
     std::shared_ptr<PlannedExport> plan_;
     QLineEdit* ownTitle_ = nullptr;
     QLabel* namedHint_ = nullptr;
+    QLabel* aheadHint_ = nullptr;
     QString runTitle_;
     /// The name that the title gives the file.
     QString proposedName_;

@@ -2,6 +2,7 @@
 #include "widgets/export/dialog/ExportStepList.h"
 
 #include <QKeyEvent>
+#include <QLabel>
 #include <QPlainTextEdit>
 #include <QSignalBlocker>
 #include <QStyledItemDelegate>
@@ -12,14 +13,42 @@ namespace raftarium {
 
 namespace {
 
-/// The words that the editor opens with.
+/// The words that the editor opens with, and those that stay in front of them.
 constexpr int kEditableTextRole = Qt::UserRole;
+constexpr int kStayingTextRole = Qt::UserRole + 1;
 
 bool isEnterKey(const QKeyEvent& event) { return event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter; }
 
 Qt::CheckState checkStateOf(const ExportedStep& step) {
     return step.isShown() ? Qt::Checked : step.isOnlyNamed() ? Qt::PartiallyChecked : Qt::Unchecked;
 }
+
+/// Shows above the text the words that stay in front of it, so that the author does not type them again.
+class StepEditor : public QPlainTextEdit {
+public:
+    StepEditor(const QModelIndex& index, QWidget* parent) : QPlainTextEdit(parent), staying_(new QLabel(this)) {
+        setTabChangesFocus(true);
+        setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        staying_->setTextFormat(Qt::PlainText);
+        staying_->setText(index.data(kStayingTextRole).toString());
+        staying_->setWordWrap(true);
+        staying_->setMargin(qRound(document()->documentMargin()));
+        staying_->setForegroundRole(QPalette::PlaceholderText);
+    }
+    /// Lays out those words for this width of the editor, and returns their height.
+    int fitInto(int width) {
+        ensurePolished();
+        const QMargins frame = contentsMargins();
+        const int inner = width - frame.left() - frame.right();
+        const int height = staying_->text().isEmpty() ? 0 : staying_->heightForWidth(inner);
+        staying_->setGeometry(frame.left(), frame.top(), inner, height);
+        setViewportMargins(0, height, 0, 0);
+        return height;
+    }
+
+private:
+    QLabel* staying_;
+};
 
 /// Edits a step on as many lines as it has in the list. Enter takes the text.
 class StepTextDelegate : public QStyledItemDelegate {
@@ -35,10 +64,8 @@ public:
                 option.fontMetrics.boundingRect(room, Qt::TextWordWrap, index.data().toString()).height() + line / 2};
     }
     QWidget* createEditor(QWidget* parent, const QStyleOptionViewItem& /*option*/,
-                          const QModelIndex& /*index*/) const override {
-        auto* editor = new QPlainTextEdit(parent);
-        editor->setTabChangesFocus(true);
-        return editor;
+                          const QModelIndex& index) const override {
+        return new StepEditor(index, parent);
     }
     void setEditorData(QWidget* editor, const QModelIndex& index) const override {
         auto* text = static_cast<QPlainTextEdit*>(editor);
@@ -57,7 +84,8 @@ public:
     void updateEditorGeometry(QWidget* editor, const QStyleOptionViewItem& option,
                               const QModelIndex& /*index*/) const override {
         QRect place = option.rect;
-        place.setHeight(std::max(place.height(), 4 * option.fontMetrics.height()) + 8);
+        const int staying = static_cast<StepEditor*>(editor)->fitInto(place.width());
+        place.setHeight(std::max(place.height(), staying + 4 * option.fontMetrics.height()) + 8);
         place.moveBottom(std::min(place.bottom(), editor->parentWidget()->height() - 1));
         editor->setGeometry(place);
     }
@@ -99,6 +127,7 @@ void ExportStepList::showSteps(ExportedSteps steps) {
                        (step.isNamed && !step.isProposed ? Qt::ItemIsUserTristate : Qt::NoItemFlags));
         line->setText(QString::fromStdString(step.text));
         line->setData(kEditableTextRole, QString::fromStdString(step.editableText()));
+        line->setData(kStayingTextRole, QString::fromStdString(step.textOfActions));
         line->setCheckState(checkStateOf(step));
         line->setForeground(palette().brush(step.isShown() ? QPalette::Text : QPalette::PlaceholderText));
         if (step.moment == before)
