@@ -29240,8 +29240,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 installiert den Snapshot und behält die Einträge danach.</translation>
     </message>
     <message>
-        <source>%1 waits for a server with a higher priority to ask for votes.</source>
-        <translation>%1 wartet darauf, dass ein Server mit höherer Priorität um Stimmen bittet.</translation>
+        <source>%1 times out, but lets a server with a higher priority go first. Its timer begins again.</source>
+        <translation>Der Timer von %1 läuft ab, aber %1 lässt einem Server mit höherer Priorität den Vortritt. Der Timer beginnt von vorn.</translation>
     </message>
     <message>
         <source>%1 collects what comes while its disk is busy, and writes it in one go.</source>
@@ -29420,8 +29420,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 löscht eine Änderung der Mitglieder und kehrt zu den Wählern %2 zurück.</translation>
     </message>
     <message>
-        <source>%1 begins a joint configuration, with the old voters %2 and the new voters %3.</source>
-        <translation>%1 beginnt eine gemeinsame Konfiguration, mit den alten Wählern %2 und den neuen Wählern %3.</translation>
+        <source>%1 begins a joint configuration (old voters: %2; new voters: %3).</source>
+        <translation>%1 beginnt eine gemeinsame Konfiguration (alte Wähler: %2; neue Wähler: %3).</translation>
     </message>
     <message>
         <source>%1 joins as a learner, which gets the log but has no vote.</source>
@@ -31180,8 +31180,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>eine Änderung der Mitglieder</translation>
     </message>
     <message>
-        <source>%1 is from an earlier term, so its commit waits for a new entry.</source>
-        <translation>%1 stammt aus einem früheren Term, also wartet sein Commit auf einen neuen Eintrag.</translation>
+        <source>%1 is on a majority, but from an earlier term, so it is not committed yet.</source>
+        <translation>%1 steht auf einer Mehrheit, stammt aber aus einem früheren Term und ist daher noch nicht committet.</translation>
     </message>
     <message>
         <source>%1 compete for votes.</source>
@@ -32115,6 +32115,50 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>receive</source>
         <translation>empfangen</translation>
+    </message>
+    <message>
+        <source>%1 is the only voter, and so a majority by itself.</source>
+        <translation>%1 ist der einzige Wähler und damit allein eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>%1 lets a server with a higher priority go first.</source>
+        <translation>%1 lässt einem Server mit höherer Priorität den Vortritt.</translation>
+    </message>
+    <message>
+        <source>Its log ends in term %1, not %2.</source>
+        <translation>Sein Log endet in Term %1, nicht %2.</translation>
+    </message>
+    <message>
+        <source>Only one change of members at a time</source>
+        <translation>Immer nur eine Änderung der Mitglieder</translation>
+    </message>
+    <message>
+        <source>An entry on a majority can still be overwritten</source>
+        <translation>Auch ein Eintrag auf einer Mehrheit kann überschrieben werden</translation>
+    </message>
+    <message>
+        <source>Only a server with all committed entries can win</source>
+        <translation>Nur ein Server mit allen committeten Einträgen kann gewinnen</translation>
+    </message>
+    <message>
+        <source>A server that has missed elections jumps to the current term</source>
+        <translation>Ein Server, der Wahlen verpasst hat, springt zum aktuellen Term</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>Priorität</translation>
+    </message>
+    <message>
+        <source>servers with a lower one let it campaign first</source>
+        <translation>Server mit niedrigerer lassen ihn zuerst kandidieren</translation>
+    </message>
+    <message>
+        <source>priority in elections</source>
+        <translation>Priorität bei Wahlen</translation>
+    </message>
+    <message>
+        <source>%2 finds that the log of %1 is empty.</source>
+        <translation>%2 stellt fest, dass das Log von %1 leer ist.</translation>
     </message>
 </context>
 </TS>

@@ -29208,8 +29208,8 @@ Click to go to the event that wrote it.</source>
         <translation>%1 安装快照，并保留其后的条目。</translation>
     </message>
     <message>
-        <source>%1 waits for a server with a higher priority to ask for votes.</source>
-        <translation>%1 等待优先级更高的服务器先请求投票。</translation>
+        <source>%1 times out, but lets a server with a higher priority go first. Its timer begins again.</source>
+        <translation>%1 超时，但让优先级更高的服务器先参选。它的计时器重新开始。</translation>
     </message>
     <message>
         <source>%1 collects what comes while its disk is busy, and writes it in one go.</source>
@@ -29388,8 +29388,8 @@ Click to go to the event that wrote it.</source>
         <translation>%1 删除一次成员变更，投票成员恢复为 %2。</translation>
     </message>
     <message>
-        <source>%1 begins a joint configuration, with the old voters %2 and the new voters %3.</source>
-        <translation>%1 开始联合配置：旧投票成员是 %2，新投票成员是 %3。</translation>
+        <source>%1 begins a joint configuration (old voters: %2; new voters: %3).</source>
+        <translation>%1 开始联合配置（旧投票成员：%2；新投票成员：%3）。</translation>
     </message>
     <message>
         <source>%1 joins as a learner, which gets the log but has no vote.</source>
@@ -31148,8 +31148,8 @@ Click to go to the event that wrote it.</source>
         <translation>成员变更</translation>
     </message>
     <message>
-        <source>%1 is from an earlier term, so its commit waits for a new entry.</source>
-        <translation>%1 来自较早的任期，所以要等有新条目才能提交。</translation>
+        <source>%1 is on a majority, but from an earlier term, so it is not committed yet.</source>
+        <translation>%1 已在多数派上，但来自更早的任期，所以尚未提交。</translation>
     </message>
     <message>
         <source>%1 compete for votes.</source>
@@ -32083,6 +32083,50 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>receive</source>
         <translation>接收</translation>
+    </message>
+    <message>
+        <source>%1 is the only voter, and so a majority by itself.</source>
+        <translation>%1 是唯一的投票成员，所以它自己就是多数派。</translation>
+    </message>
+    <message>
+        <source>%1 lets a server with a higher priority go first.</source>
+        <translation>%1 让优先级更高的服务器先参选。</translation>
+    </message>
+    <message>
+        <source>Its log ends in term %1, not %2.</source>
+        <translation>它的日志止于任期 %1，而不是 %2。</translation>
+    </message>
+    <message>
+        <source>Only one change of members at a time</source>
+        <translation>一次只能进行一项成员变更</translation>
+    </message>
+    <message>
+        <source>An entry on a majority can still be overwritten</source>
+        <translation>多数派持有的条目仍可能被覆盖</translation>
+    </message>
+    <message>
+        <source>Only a server with all committed entries can win</source>
+        <translation>只有持有全部已提交条目的服务器才能当选</translation>
+    </message>
+    <message>
+        <source>A server that has missed elections jumps to the current term</source>
+        <translation>错过选举的服务器直接跳到当前任期</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>优先级</translation>
+    </message>
+    <message>
+        <source>servers with a lower one let it campaign first</source>
+        <translation>优先级更低的服务器让它先参选</translation>
+    </message>
+    <message>
+        <source>priority in elections</source>
+        <translation>选举中的优先级</translation>
+    </message>
+    <message>
+        <source>%2 finds that the log of %1 is empty.</source>
+        <translation>%2 发现 %1 的日志是空的。</translation>
     </message>
 </context>
 </TS>

@@ -129,10 +129,11 @@ private:
         if (!step.commands.empty())
             addSentences(
                 step.text,
-                {telling_.isSound ? QT_TRANSLATE_NOOP("text", "%1 has missed %2.") : kLacks,
+                {telling_.isSound ? kHasMissed : kLacks,
                  {nameOf(id),
                   commandNamesBeside(step.commands, inPlacesOf(step.commands, cluster_.server(id).persistent.log))}});
-        else if (telling_.isSound && action_.is<action::Restart>())
+        else if (telling_.isSound && action_.is<action::Restart>() &&
+                 cluster_.server(id).persistent.log.lastIndex() > 0)
             addSentences(step.text, kKeptOnDisk);
         addSentences(step.text, unopposedText(cluster_, id));
         // That is why its term is about to jump. A pre-vote names a term that has not begun.

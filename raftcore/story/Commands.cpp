@@ -217,7 +217,7 @@ void Commands::noteDeletions(const Telling& telling, Index from) {
     Text text(QT_TRANSLATE_NOOP("text", "%1 deletes %2, because the leader's log has something else there."),
               {telling.name(), commandNames(news)});
     if (wasOnMajority && news.size() == 1 && telling.isSound)
-        addSentences(text, QT_TRANSLATE_NOOP("text", "A majority held it, but it was not committed."));
+        addSentences(text, kHeldByMajority);
     telling.tell(StoryKind::overwritten, std::move(text), {state.id}, std::move(news));
 }
 
@@ -274,8 +274,7 @@ void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, 
         ServerSet reached = reachOf(cluster, id, MessageKind::appendEntries);
         reached.erase(id);
         open.awaited = shortfall.source == kReachesOnly ? reached : ServerSet();
-        addSentences(text, {open.awaited.empty() ? QT_TRANSLATE_NOOP("text", "%1 appends it, but cannot commit it.")
-                                                 : kCopiesOnlyTo,
+        addSentences(text, {open.awaited.empty() ? kOnlyAppends : kCopiesOnlyTo,
                             {telling.name(), serverNames(open.awaited, cluster)}});
         addSentences(text, shortfall);
         addSentences(text,
@@ -567,6 +566,10 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
     }
     if (telling.isSound) {
         addSentences(text, roleOfAbsentCopies(telling));
+        if (telling.host && leads(*telling.host) && telling.state().configuration.allVoters().size() == 1 &&
+            !std::exchange(isLoneVoterTold_, true))
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 is the only voter, and so a majority by itself."),
+                                {telling.name()}});
         if (telling.host && !telling.cluster.hasGuests() && telling.cluster.clients().empty())
             addSentences(text,
                          commitsLearntLate(telling, logs_[telling.host->id()].commitIndex, commands.front().index));

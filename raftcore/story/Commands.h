@@ -76,6 +76,7 @@ private:
     std::map<Key, Open> done_;
     /// True once some links were made slower than others, so that it matters how long a commit takes.
     bool isTimed_ = false;
+    bool isLoneVoterTold_ = false;
     /// By the server's number.
     std::vector<LogSeen> logs_;
     Index committed_ = 0;

@@ -36,7 +36,8 @@ constexpr auto kFirstTexts = std::to_array<DetailText>({
      QT_TRANSLATE_NOOP("text", "%1 gets a snapshot that brings nothing new, and keeps its log.")},
     {Reason::suffixKept, QT_TRANSLATE_NOOP("text", "%1 installs the snapshot, and keeps the entries after it.")},
     {Reason::electionLeftToOthers,
-     QT_TRANSLATE_NOOP("text", "%1 waits for a server with a higher priority to ask for votes.")},
+     QT_TRANSLATE_NOOP("text",
+                       "%1 times out, but lets a server with a higher priority go first. Its timer begins again.")},
     {Reason::writeGathered,
      QT_TRANSLATE_NOOP("text", "%1 collects what comes while its disk is busy, and writes it in one go.")},
     {Reason::pipelineBroken,
@@ -44,7 +45,7 @@ constexpr auto kFirstTexts = std::to_array<DetailText>({
                        "%1 hears that %2 has missed a message, and now waits for each answer before it sends more.")},
 });
 
-/// The same, but only after a message was steered by hand. They are routine otherwise.
+/// The same, but only for entries of a term in which a message was steered by hand. They are routine otherwise.
 constexpr auto kSteeredTexts = std::to_array<DetailText>({
     {Reason::appendRefusedMissing,
      QT_TRANSLATE_NOOP("text", "%1 refuses entries from %2, because it lacks those before them.")},
@@ -68,7 +69,7 @@ Text newerEntryText(const Telling& telling, const std::vector<IndexedEntry>& car
 /// Why a timeout by hand has no effect; null if it has one.
 const char* idleTimeoutText(const Telling& telling) {
     if (telling.reason(Reason::electionLeftToOthers))
-        return QT_TRANSLATE_NOOP("text", "%1 waits for a server with a higher priority to ask for votes.");
+        return QT_TRANSLATE_NOOP("text", "%1 lets a server with a higher priority go first.");
     const Because* idle = telling.reason(Reason::timeoutWithoutEffect);
     if (!idle)
         return nullptr;
@@ -131,7 +132,7 @@ void Details::noteAction(const Telling& telling) {
     const Event& event = telling.event;
     if (event.message && telling.cluster.weather().isCalm() &&
         event.action->is<action::Drop, action::Delay, action::Duplicate>()) {
-        isSteered_ = true;
+        steeredIn_ = event.message->message->term;
         isRepeatedByHand_ = !event.action->is<action::Drop>() || event.message->message->isReply();
         const Message& message = *event.message->message;
         const bool hasEntries = !commandsIn(message).empty();
@@ -251,8 +252,11 @@ void Details::tellFirsts(const Telling& telling) {
         const bool isByChance =
             (reason == Reason::appendRefusedOldTerm && sender && sender->stopped) || reason == Reason::pipelineBroken;
         telling.tell(StoryKind::detail, textOf(sentence, telling), {telling.host->id()}).isMinor =
-            isByChance && !isSteered_;
+            isByChance && !steeredIn_;
     };
+    const Message* message = telling.event.message ? &*telling.event.message->message : nullptr;
+    const auto* request = message ? std::get_if<AppendEntries>(&message->body) : nullptr;
+    const bool hasSteeredEntries = request && !request->entries.empty() && message->term == steeredIn_;
     for (const Because& because : telling.event.reasons) {
         for (const DetailText& each : kFirstTexts) {
             if (each.reason == because.reason)
@@ -262,7 +266,8 @@ void Details::tellFirsts(const Telling& telling) {
             // After a drop alone, entries that come twice are as much routine as ever. While a late message is under
             // way, they would be taken for it.
             const bool isCaused = each.reason != Reason::entriesKnown || (isRepeatedByHand_ && awaited_.empty());
-            if (isSteered_ && isCaused && each.reason == because.reason && !telling.reason(Reason::entriesAppended))
+            if (hasSteeredEntries && isCaused && each.reason == because.reason &&
+                !telling.reason(Reason::entriesAppended))
                 tellOnce(each.reason, each.text);
         }
         if (because.reason == Reason::sentAhead && telling.host->diskState == DiskState::slow)

@@ -30,8 +30,8 @@ private:
     /// A leader and its term, and the followers whose entries or answers were dropped by hand.
     std::pair<ServerId, Term> retrier_{};
     ServerSet unanswered_;
-    /// True once a message was dropped, delayed or duplicated by hand.
-    bool isSteered_ = false;
+    /// The term of the last message that was dropped, delayed or duplicated by hand.
+    std::optional<Term> steeredIn_;
     /// Whether the last such action can make entries arrive twice.
     bool isRepeatedByHand_ = false;
     /// The last term in whose election somebody has acted.

@@ -351,7 +351,8 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
     // Otherwise the picture would suggest that the longer log wins.
     if (const LogEnd own = endOf(candidate), other = endOf(telling.cluster.server(*ahead.begin()));
         own.index >= other.index && own.term < other.term)
-        addSentences(text, {kEndsInOlderTerm, {number(own.term), number(other.term)}});
+        addSentences(
+            text, {own.index > other.index ? kEndsInOlderTerm : kHasOlderTerm, {number(own.term), number(other.term)}});
     telling.tell(StoryKind::noWinner, std::move(text), serversWith(telling.host->id(), ahead), lacked);
 }
 

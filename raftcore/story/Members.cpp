@@ -19,8 +19,7 @@ Members::Members(const Cluster& start) : searched_(start.committed().lastIndex()
 
 static constexpr const char* kChangeRefused = QT_TRANSLATE_NOOP("text", "%1 refuses the change.");
 static constexpr auto kChangeRefusals = std::to_array<std::pair<ChangeRefusal, const char*>>({
-    {ChangeRefusal::pending,
-     QT_TRANSLATE_NOOP("text", "%1 refuses the change, because an earlier one is not finished.")},
+    {ChangeRefusal::pending, kChangeIsPending},
     {ChangeRefusal::tooEarly,
      QT_TRANSLATE_NOOP("text", "%1 refuses the change, because it has not yet committed an entry of its own term.")},
     {ChangeRefusal::tooMany,
@@ -81,8 +80,12 @@ static void tellFailedTransfer(const Telling& telling, const Because& because) {
 }
 
 void Members::observe(const Telling& telling) {
-    if (telling.event.action && telling.host && !telling.reason(Reason::changeRefused))
-        nameDifference(telling, committed_.voters);
+    // A request is refused while an earlier change is open, and so it is meant to come after that.
+    if (telling.event.action && telling.host)
+        nameDifference(telling, telling.reason(Reason::changeRefused) ? telling.state().configuration.voters
+                                                                      : committed_.voters);
+    // A leader that is the only voter commits an entry as it appends it.
+    const ServerSet learnersBefore = committed_.learners;
     if (telling.cluster.committed().lastIndex() > searched_)
         followCommits(telling);
     if (!telling.host || telling.host->isGuest())
@@ -94,7 +97,7 @@ void Members::observe(const Telling& telling) {
         const bool isAppended =
             because.reason == Reason::configurationAppended || because.reason == Reason::configurationProposed;
         if (isAppended && log.has(because.values[0]) && log.at(because.values[0]).configuration())
-            tellAppended(telling, *log.at(because.values[0]).configuration());
+            tellAppended(telling, *log.at(because.values[0]).configuration(), learnersBefore);
         else if (because.reason == Reason::changeRefused)
             telling.tell(StoryKind::configuration,
                          changeRefusalText(telling, static_cast<ChangeRefusal>(because.values[0])),
@@ -153,10 +156,10 @@ void Members::followStuckChange(const Telling& telling) {
                      serversWith(telling.host->id(), telling.state().configuration.members()));
 }
 
-void Members::tellAppended(const Telling& telling, const Configuration& next) {
+void Members::tellAppended(const Telling& telling, const Configuration& next, const ServerSet& learnersBefore) {
     const Cluster& cluster = telling.cluster;
     const std::string voters = serverNames(next.voters, cluster);
-    const ServerSet learners = next.learners.without(committed_.learners);
+    const ServerSet learners = next.learners.without(learnersBefore);
     const bool isInForce = telling.state().configuration == next;
     const bool isStuck = isInForce && isPredictable(cluster) && !mayCommitNewEntries(cluster, telling.host->id());
     const auto* add = telling.event.action ? telling.event.action->as<action::AddServer>() : nullptr;

@@ -9,7 +9,7 @@ namespace raft::story {
 
 /// The two phases that a short story can do without.
 inline constexpr const char* kBeginsJoint =
-    QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration, with the old voters %2 and the new voters %3.");
+    QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration (old voters: %2; new voters: %3).");
 inline constexpr const char* kNeedsBothMajorities =
     QT_TRANSLATE_NOOP("text", "Its entry in the log needs a majority of the old voters and a majority of the new.");
 inline constexpr const char* kFirstLearner =
@@ -29,6 +29,8 @@ inline constexpr const char* kRollsBack =
     QT_TRANSLATE_NOOP("text", "%1 deletes a change of members, and goes back to the voters %2.");
 inline constexpr const char* kChangeCommitted =
     QT_TRANSLATE_NOOP("text", "The change is committed: %1 are the voters.");
+inline constexpr const char* kChangeIsPending =
+    QT_TRANSLATE_NOOP("text", "%1 refuses the change, because an earlier one is not finished.");
 inline constexpr const char* kChangeIsStuck = QT_TRANSLATE_NOOP("text", "%1 cannot commit the change.");
 inline constexpr const char* kMajorityIsNow = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2.");
 
@@ -44,7 +46,7 @@ public:
     [[nodiscard]] ServerSet removedButRunning(const Cluster& cluster) const;
 
 private:
-    void tellAppended(const Telling& telling, const Configuration& next);
+    void tellAppended(const Telling& telling, const Configuration& next, const ServerSet& learnersBefore);
     void followCommits(const Telling& telling);
     void followStuckChange(const Telling& telling);
 

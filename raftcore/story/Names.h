@@ -148,6 +148,14 @@ inline constexpr const char* kRemembersVote =
     QT_TRANSLATE_NOOP("text", "Its disk has kept that vote through the crash.");
 inline constexpr const char* kEndsInOlderTerm =
     QT_TRANSLATE_NOOP("text", "The last term matters more than the length, and its log ends in term %1, not %2.");
+inline constexpr const char* kHasOlderTerm = QT_TRANSLATE_NOOP("text", "Its log ends in term %1, not %2.");
+inline constexpr const char* kHeldByMajority =
+    QT_TRANSLATE_NOOP("text", "A majority held it, but it was not committed.");
+inline constexpr const char* kSkipsTerms =
+    QT_TRANSLATE_NOOP("text", "%1 hears from the leader %2, and goes from term %3 straight to term %4.");
+inline constexpr const char* kHasMissed = QT_TRANSLATE_NOOP("text", "%1 has missed %2.");
+inline constexpr const char* kNobodyLeads = QT_TRANSLATE_NOOP("text", "The heartbeats stop, and nobody leads.");
+inline constexpr const char* kOnlyAppends = QT_TRANSLATE_NOOP("text", "%1 appends it, but cannot commit it.");
 inline constexpr const char* kTriesAfterFailure =
     QT_TRANSLATE_NOOP("text", "Nobody has won term %3, and %1 asks for votes in term %2.");
 inline constexpr const char* kSplitBefore = QT_TRANSLATE_NOOP("text", "The votes of term %1 had split.");

@@ -80,8 +80,6 @@ static int importanceOf(const StoryStep& step) {
     // It is told only if the leader has to go back more than once, and somebody has arranged for that.
     if (step.kind == Kind::repair)
         return importanceOf(Kind::read);
-    if (std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
-        return importanceOf(Kind::command);
     if (step.text.source == kIsShutDown)
         return importanceOf(Kind::committed);
     const bool beginsJoint = step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort;

@@ -152,7 +152,7 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     if (now == Prospect::electionPossible && before == Prospect::electionImpossible)
         return kCanElectAgain;
     if (now == Prospect::electionPossible)
-        return leader == 0 ? QT_TRANSLATE_NOOP("text", "The heartbeats stop, and nobody leads.")
+        return leader == 0 ? kNobodyLeads
                            : QT_TRANSLATE_NOOP("text", "The others will hear nothing from their leader.");
     // A higher term within reach or under way is about to end its rule.
     const auto deposes = [&](const InFlight& each) {

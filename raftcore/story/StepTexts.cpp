@@ -16,7 +16,7 @@ using Kind = StoryKind;
 
 constexpr const char* kCatchesUpInShort = QT_TRANSLATE_NOOP("text", "%1 catches up.");
 constexpr const char* kWaitsInShort =
-    QT_TRANSLATE_NOOP("text", "%1 is from an earlier term, so its commit waits for a new entry.");
+    QT_TRANSLATE_NOOP("text", "%1 is on a majority, but from an earlier term, so it is not committed yet.");
 } // namespace
 
 bool isRefusedForItsLog(const StoryStep& step) { return step.kind == Kind::noWinner && !step.commands.empty(); }
@@ -149,7 +149,7 @@ static Text shortRefusalOf(const StoryStep& step) {
                                     ? QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so gets too few votes in term %3.")
                                     : QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so gets too few votes."),
                                 each.arguments});
-        else if (each.source == kEndsInOlderTerm)
+        else if (each.source == kEndsInOlderTerm || each.source == kHasOlderTerm)
             addSentences(text, each);
     }
     return text;
@@ -224,6 +224,27 @@ Text shortestTextOf(const StoryStep& step) {
             addSentences(text, each);
     }
     return text;
+}
+
+/// What is said in run after run, and what the picture shows anyway.
+static bool isCommonAside(const Text& aside) {
+    static constexpr std::array kCommon{kCannotCommit,        kHasMissed, kNobodyLeads,   kOnlyAppends, kCopiesOnlyTo,
+                                        kCopiesSeveralOnlyTo, kLacks,     kNotHeld,       kReachesOnly, kRaisesTerm,
+                                        kKeptOnDisk,          kStillOpen, kCanStillElect, kSameLogs,    kAsksForVotes,
+                                        kNeedsBothMajorities, kHasDeleted};
+    return tellsMajorityKept(aside) || tellsMajorityBack(aside) || namesOldLeaders(aside) ||
+           std::any_of(kCommon.begin(), kCommon.end(), [&aside](const char* each) { return aside.source == each; });
+}
+
+bool losesRareAside(const StoryStep& step) {
+    // Their fewest words say the same in another way.
+    if (isRefusedForItsLog(step) || tellsSendingAndCommit(step))
+        return false;
+    const Text shortest = shortestTextOf(step);
+    const std::vector<Text> asides = briefTextOf(forVideo(step)).next;
+    return std::any_of(asides.begin(), asides.end(), [&shortest](const Text& each) {
+        return !isCommonAside(each) && !says(shortest, each.source.c_str());
+    });
 }
 
 Text shortFailureOf(const StoryStep& step) {

@@ -43,6 +43,8 @@ Text stepDownOf(const StoryStep& step);
 /// The fewest words for a step that changes the picture for good, such as an action, a commit or a new leader. Empty
 /// for other steps.
 Text shortestTextOf(const StoryStep& step);
+/// Whether the fewest words leave out a sentence that few runs have. A run is likely to be made for that.
+bool losesRareAside(const StoryStep& step);
 /// The fewest words for a candidate without a majority.
 Text shortFailureOf(const StoryStep& step);
 /// Adds to such words that an action costs the majority or brings it back, or that an old leader still acts. They stand

@@ -276,6 +276,8 @@ static Text titleOfMembers(const Search& run, const std::vector<Action>& actions
     const bool lacksOneMajority = run.mentions(story::kLacksNewMajority) || run.mentions(story::kLacksOldMajority);
     if (run.says(story::kIsNoVoter) && changes == 1 && !lacksOneMajority)
         return QT_TRANSLATE_NOOP("text", "A leader removes itself, and then steps down");
+    if (run.says(story::kChangeIsPending) && faults == 0)
+        return QT_TRANSLATE_NOOP("text", "Only one change of members at a time");
     if (run.says(story::kRollsBack) && changes == 0)
         return QT_TRANSLATE_NOOP("text", "A change of members can be undone until it is committed");
     if (run.says(story::kIsToBeLearner) && changes == 1)
@@ -357,6 +359,8 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
     });
     if (refusal != run.steps.end() && run.saying(story::kTimerRunsOut) < refusal)
         return QT_TRANSLATE_NOOP("text", "A log's last term matters more than its length");
+    if (run.mentions(story::kHeldByMajority))
+        return QT_TRANSLATE_NOOP("text", "An entry on a majority can still be overwritten");
     if (run.has(StoryKind::lost))
         return QT_TRANSLATE_NOOP("text", "What is not committed can be lost");
     if (const auto search = run.first(StoryKind::repair); search != run.steps.end() && !search->isMinor)
@@ -410,6 +414,18 @@ static std::vector<Action> withoutShutdowns(std::vector<Action> actions, const s
     return actions;
 }
 
+/// For a run whose faults have no common subject: what they have led to, or else their list.
+static Text titleOfOutcome(const Search& run, const std::vector<Action>& actions) {
+    const auto refusal = std::find_if(run.saying(story::kCrashes), run.steps.end(), isRefusedForItsLog);
+    // A server that comes back with an old log is refused in passing.
+    if (!run.says(story::kRestarts) && run.follows(refusal, StoryKind::leader) &&
+        isCommittedIn({run.steps.begin(), refusal}, refusal->commands.back()))
+        return QT_TRANSLATE_NOOP("text", "Only a server with all committed entries can win");
+    if (run.says(story::kSkipsTerms))
+        return QT_TRANSLATE_NOOP("text", "A server that has missed elections jumps to the current term");
+    return titleOfFaults(actions);
+}
+
 static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<Action>& actions) {
     const Search run{steps};
     if (Text title = titleOfRareThings(run, actions); !title.empty())
@@ -459,7 +475,7 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
     if (hasMixedFaults(actions) || (isDeposedByHand && std::any_of(actions.begin(), actions.end(), disturbs)) ||
         (hasDifferentPartitions(actions) && !waitsForMajority &&
          (nextLeader != steps.end() || !commitsWithoutDifferentServers(run))))
-        return titleOfFaults(actions);
+        return titleOfOutcome(run, actions);
     if (run.first(StoryKind::stuck) < nextLeader && noMajority < nextLeader)
         return QT_TRANSLATE_NOOP("text", "Without a majority, no commit and no election");
     if (run.follows(noMajority, StoryKind::stepsDown))
@@ -474,7 +490,7 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
         return titleOfOneTerm(run);
     if (Text title = titleOfChange({leading, nextLeader}); !title.empty())
         return title;
-    return titleOfFaults(actions);
+    return titleOfOutcome(run, actions);
 }
 
 Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {

@@ -157,6 +157,7 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
                            .stepDown = words.say(raft::stepDownOf(told)),
                            .brief = words.say(raft::briefTextOf(told)),
                            .shortest = shortestWordsOf(raft::shortestTextOf(step), step, story, history),
+                           .hasRareAside = raft::losesRareAside(step),
                            .keeping = raft::keepingOf(step),
                            .isRemark = raft::leavesNoTrace(step)};
     if (parts.isRemark)

@@ -182,7 +182,7 @@ TEST_F(Story, NamesWhatAShippedScenarioIsAbout) {
         {"late-duplicate", "from another message, and deletes nothing."},
         {"vote-survives", "S2 refuses, because it has already given its vote"},
         {"exactly-once", "does not execute it again"},
-        {"election-priority", "waits for a server with a higher priority"},
+        {"election-priority", "lets a server with a higher priority go first"},
         {"accelerated-back-off", "goes back by whole terms"},
         {"check-quorum", "With CheckQuorum, S1 steps down"},
         {"without-the-vote-on-disk", "A crash makes it forget its vote"},

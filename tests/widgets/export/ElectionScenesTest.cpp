@@ -2,6 +2,8 @@
 #include "tests/widgets/export/ActedScenes.h"
 #include "tests/widgets/export/RandomScene.h"
 #include "widgets/scene/frame/Details.h"
+#include "widgets/scene/stage/Badges.h"
+#include "widgets/text/Catalogue.h"
 
 // An election, and what the new leader does about the logs, are told from their beginning to their end.
 
@@ -463,6 +465,18 @@ TEST_F(ElectionScenes, AStepNamesNoTermThatItsPictureHasLeftBehind) {
            {"event": 246, "time": 1495305, "do": "healAll"})",
         446, 5);
     EXPECT_TRUE(stepWith("S4 gets no vote").text.starts_with("S3 hears of a higher term, and steps down."));
+}
+
+TEST_F(ElectionScenes, APriorityIsDrawnAndItsTimeoutIsTold) {
+    act(R"({"event": 20, "time": 337727, "do": "setOptions", "electionPriority": true},
+           {"event": 21, "time": 337727, "do": "setPriority", "server": 2, "priority": 5},
+           {"event": 22, "time": 337727, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 57, "time": 600679, "do": "stop", "server": 3})",
+        80);
+    EXPECT_TRUE(has(texts(), "S1 times out, but lets a server with a higher priority go first."));
+    const scene::StageFacts facts = factsAt("S3 crashes");
+    EXPECT_EQ(scene::badgesOf(facts.servers.at(1), pictureWords()).at(0).text, "5");
+    EXPECT_TRUE(scene::badgesOf(facts.servers.at(0), pictureWords()).empty());
 }
 
 } // namespace raftarium

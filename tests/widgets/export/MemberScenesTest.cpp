@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/history/scenario/Recording.h"
 #include "tests/widgets/export/ActedScenes.h"
 
 // Scenes that turn on who counts for a majority: voters, learners, and the sides of a partition.
@@ -16,6 +17,12 @@ protected:
                {"event": 75, "time": 938746, "do": "resume", "server": 1},
                {"event": 131, "time": 1415037, "do": "submit", "server": "leader", "command": "set x 1"})",
             153);
+    }
+    void actTwoChangesAtOnce() {
+        act(R"({"at": 506, "do": "setOptions", "jointConsensus": true},
+               {"do": "changeConfiguration", "voters": [2, 3, 4, 5], "learners": [1], "method": "joint"},
+               {"at": 510, "do": "changeConfiguration", "voters": [3, 4, 5], "learners": [1, 2], "method": "joint"})",
+            170, 5);
     }
     void actThreeSides() {
         act(R"({"at": 497, "do": "partition", "groups": [[1, 2]]}, {"do": "partition", "groups": [[1, 2], [3], [4, 5]]},
@@ -53,6 +60,33 @@ TEST_F(MemberScenes, TheFullDiskOfACutOffServerIsNotBlamed) {
         40);
     EXPECT_FALSE(has(texts(), "runs, but its disk is full")) << raft::listOf(texts(), "\n");
     EXPECT_TRUE(has(texts(), "with only 1 of 3 servers"));
+}
+
+TEST_F(MemberScenes, ALoneVoterIsAMajorityAndItsNewServerALearner) {
+    act(write(960, "x=1") + R"(, {"at": 1706, "do": "setOptions", "jointConsensus": true},
+        {"do": "changeConfiguration", "voters": [1, 2], "method": "joint"}, {"at": 2092, "do": "stop", "server": 2}, )" +
+            write(2368, "x=2"),
+        116, 1);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_TRUE(has(told, "only voter, and so a majority by itself")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "gets the log as a learner")) << raft::listOf(told, "\n");
+        EXPECT_FALSE(has(told, "repairs"));
+    }
+}
+
+TEST_F(MemberScenes, ARefusedChangeHasItsTitleAndIsNamedLikeAnyOther) {
+    actTwoChangesAtOnce();
+    EXPECT_EQ(source_->title(), "Only one change of members at a time");
+    EXPECT_TRUE(has({stepWith("refuses the change").text}, "asks to make S2 a learner"));
+}
+
+TEST_F(MemberScenes, DroppingALaterStepKeepsTheMessagesOfAChange) {
+    actTwoChangesAtOnce();
+    const raft::EventIndex sending = stepWith("make S1 a learner").moment.events - 1;
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), stepWith("Both majorities hold").moment, false);
+    open(raft::withStory(run_, choice));
+    EXPECT_FALSE(gif().hidden.contains({sending, 2}));
 }
 
 } // namespace raftarium

@@ -402,7 +402,7 @@ TEST_F(ActedScenes, AJointChangeKeepsItsSecondPhaseAmongManyActions) {
         EXPECT_TRUE(has(told, "S3 appends the new")) << raft::listOf(told, "\n");
         EXPECT_TRUE(has(told, "S1 and S2 are shut down.")) << raft::listOf(told, "\n");
     }
-    EXPECT_TRUE(has(texts(), "with the old voters S1, S2 and S3"));
+    EXPECT_TRUE(has(texts(), "old voters: S1, S2 and S3"));
 }
 
 TEST_F(ActedScenes, APartitionThatBreaksAPipelineDoesNotSaySo) {

@@ -17,6 +17,17 @@ protected:
                {"event": 87, "time": 942971, "do": "restart", "server": 1})",
             133);
     }
+    /// As in (d) of the paper's Figure 8.
+    void actOverwriteOfMajority() {
+        act(R"({"event": 20, "time": 333841, "do": "partition", "groups": [[3]]},
+               {"event": 21, "time": 333841, "do": "submit", "server": "leader", "command": "set x 1"},
+               {"event": 47, "time": 562006, "do": "submit", "server": "leader", "command": "set x 2"},
+               {"event": 48, "time": 562006, "do": "drop", "id": 38}, {"event": 49, "time": 562006, "do": "drop", "id": 37},
+               {"event": 50, "time": 562006, "do": "drop", "id": 35}, {"event": 51, "time": 562006, "do": "stop", "server": 1},
+               {"event": 52, "time": 562006, "do": "healAll"}, {"event": 71, "time": 889682, "do": "stop", "server": 3},
+               {"event": 72, "time": 889682, "do": "restart", "server": 1})",
+            89);
+    }
 };
 
 TEST_F(RepairScenes, AVideoShowsEachTryOfASearchAndEachEntry) {
@@ -137,6 +148,40 @@ TEST_F(RepairScenes, RestartedServersShowNoVoteForTheirStoppedLeader) {
     static_cast<void>(
         source_->picture(stepWith("S1 restarts").moment, source_->look({960, 540}, {scene::Part::stage}), true));
     EXPECT_FALSE(scene::factsOf(source_->maker().frame()).find(1)->showsVote());
+}
+
+TEST_F(RepairScenes, AnOverwriteOfAMajorityHasItsTitle) {
+    actOverwriteOfMajority();
+    EXPECT_EQ(source_->title(), "An entry on a majority can still be overwritten");
+    EXPECT_TRUE(has(texts(), "It lacks x=2. Its log ends in term 1, not 2.")) << "the logs are equally long";
+}
+
+TEST_F(RepairScenes, ARefusedHeartbeatIsNotCalledEntries) {
+    actOverwriteOfMajority();
+    EXPECT_FALSE(has(texts(), "refuses entries")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(RepairScenes, AVideoTellsNoElectionBeforeAnEarlierOneHasFailed) {
+    actOverwriteOfMajority();
+    for (const std::string& text : textsOfGif())
+        EXPECT_FALSE(has({text}, "in term 6") && has({text}, "in term 5")) << text;
+}
+
+TEST_F(RepairScenes, ACrashDoesNotFlashAgainUnderTheNextAction) {
+    actOverwriteOfMajority();
+    const std::vector<scene::VideoFrame> frames = gif().frames;
+    const auto healing = std::ranges::find(frames, 53U, &scene::VideoFrame::events);
+    ASSERT_NE(healing, frames.end());
+    EXPECT_TRUE(healing->isSettled);
+}
+
+TEST_F(RepairScenes, AShortVideoKeepsASentenceThatFewRunsHave) {
+    act(R"({"event": 23, "time": 358517, "do": "partition", "groups": [[3]]},
+           {"event": 24, "time": 358517, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 50, "time": 590944, "do": "healAll"},
+           {"event": 100, "time": 1064578, "do": "submit", "server": "leader", "command": "set x 2"})",
+        114);
+    EXPECT_TRUE(has(textsOfGif(), "keeps x=1, since the leader has nothing else")) << raft::listOf(textsOfGif(), "\n");
 }
 
 } // namespace raftarium

@@ -220,6 +220,12 @@ static void addEarlierVotes(const raft::Message& last, const raft::Cluster& clus
             (!reply->message->isDenial() || (reply->message->to == last.to && !hasRival)))
             arrows.push_back({*reply});
     }
+    // The candidate's count would seem to miss a vote that the picture shows as given.
+    for (const raft::InFlight& flight : cluster.inFlight()) {
+        const raft::Message& vote = *flight.message;
+        if (vote.kind() == last.kind() && vote.term == last.term && vote.to == last.to && !vote.isDenial())
+            arrows.push_back(arrowUnderWay(flight, cluster));
+    }
 }
 
 /// The votes for a candidate that has crashed are told in one step. They take the place of its request.

@@ -162,6 +162,7 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
         fact.timer = TimerKind::none;
     readTail(host, frame, fact);
     fact.clockSpeed = host.clock.speed();
+    fact.priority = frame.cluster.options().electionPriority ? host.server.priority() : 0;
     fact.disk = {host.diskState == raft::DiskState::full, slowWrite(frame.cluster, host)};
     if ((frame.options.showKeys || frame.options.lesson.showsValues) && !host.stopped)
         fact.keys = keysOf(shownStore(host, frame));

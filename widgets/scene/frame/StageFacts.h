@@ -137,6 +137,8 @@ struct ServerFact {
     raft::Term snapshotTerm = 0;
     /// The speed of its clock, in millionths of logical time.
     std::uint32_t clockSpeed = raft::kTrueSpeed;
+    /// Its priority in elections; 0 unless priorities count.
+    std::uint32_t priority = 0;
     DiskFact disk{};
     /// Whether some kind of message from it (`blockedOut`) or to it (`blockedIn`) is blocked on every link.
     bool blockedOut = false;

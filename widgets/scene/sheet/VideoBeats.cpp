@@ -97,7 +97,11 @@ void FrameWriter::play(const Beat& beat, double speed) {
     const raft::BranchHistory& history = timeline_.history();
     const bool isDrop = beat.events > 0 && history.actionAt(beat.events - 1) &&
                         (history.record(beat.events - 1).marks & raft::mark::kLoss) != 0;
-    stay(beat.still, speed, isDrop ? beat.still : kLossFades);
+    // After an action of the same moment, what has faded out would come back.
+    const bool staysSettled = !isDrop && !script_.frames.empty() && script_.frames.back().isSettled &&
+                              script_.frames.back().events + 1 == beat.events &&
+                              script_.frames.back().time == timeline_.moment().time;
+    stay(beat.still, speed, isDrop ? beat.still : staysSettled ? 0 : kLossFades);
     const bool hasSettled = beat.still > kLossFades && !isDrop;
     const double skips = beat.way.secondsAt(speed) - beat.moves;
     const double begin = due_;

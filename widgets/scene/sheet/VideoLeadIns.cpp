@@ -78,9 +78,13 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         refusing.size(), QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
         QT_TRANSLATE_NOOP("text", "The logs of %1 do not match the leader's, so %2 tries an earlier index."),
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
-    // Without the repair, a heartbeat would seem to bring or replace entries.
+    // Without the repair, a heartbeat would seem to bring or replace entries. An empty log is not broken.
+    const raft::Cluster then = timeline.history().stateAfter(*first);
+    const bool isEmpty = then.server(*refusing.begin()).persistent.log.lastIndex() == 0;
     const std::string brief =
-        words.say(raft::story::counted(refusing.size(), QT_TRANSLATE_NOOP("text", "%2 repairs the log of %1."),
+        words.say(raft::story::counted(refusing.size(),
+                                       isEmpty ? QT_TRANSLATE_NOOP("text", "%2 finds that the log of %1 is empty.")
+                                               : QT_TRANSLATE_NOOP("text", "%2 repairs the log of %1."),
                                        QT_TRANSLATE_NOOP("text", "%2 repairs the logs of %1."), text.arguments));
     // A step that speaks of refusals has to show them.
     if (const raft::Event end = cursor.event(timeline.branch(), last);
@@ -201,11 +205,14 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     const bool deposes = (outcome.marks & raft::mark::kStepDown) != 0 || !step.parts.stepDown.empty();
     // The text before may have told of the candidacy.
     const bool isTold = from > 0 && (history.record(from - 1).marks & raft::mark::kElection) != 0;
+    std::map<raft::Term, Round> rounds = roundsIn(history, from, last);
+    // A later election can begin before the last answer of this one arrives.
+    if (endsElection && outcome.kind == raft::EventKind::deliver && before.findHost(outcome.server))
+        rounds.erase(rounds.upper_bound(termAskedFor(before.server(outcome.server))), rounds.end());
     if (const auto command = firstMarked(history, from, last, raft::mark::kClient);
         command && !step.parts.sending.empty())
         texts.push_back({*command + 1, step.parts.sending});
-    else if (const auto rounds = roundsIn(history, from, last);
-             !rounds.empty() && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
+    else if (!rounds.empty() && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
         texts = textsOfRounds(history, rounds, from, deposes, words);
     else
         addRepair(timeline, from, last, words, texts);

@@ -67,7 +67,7 @@ int roundOf(Cut cut, const ScriptStep& step) {
     case Cut::details:
         return 0;
     case Cut::explanation:
-        return parts.isRoutine ? 2 : 3;
+        return parts.hasRareAside ? 4 : parts.isRoutine ? 2 : 3;
     case Cut::way:
         // A command's way to its commit looks the same each time.
         return parts.sending.empty() ? 6 : parts.isRoutine ? 3 : 4;
@@ -249,10 +249,11 @@ private:
         const auto isAhead = [&](raft::EventIndex unticked) {
             return event < unticked && unticked < next->events && event >= beginningOf(history_, from, unticked);
         };
-        // What the step before has sent is what its text is about.
-        const bool isOfLast = next != steps_.begin() && !std::prev(next)->has(Cut::step) &&
-                              wayOf(history_.record(event)).first == std::prev(next)->events - 1;
-        return next == steps_.end() || isOfLast ||
+        // What an earlier step has sent is what its text is about.
+        const bool isOfEarlier = std::any_of(steps_.begin(), next, [&](const ScriptStep& each) {
+            return !each.has(Cut::step) && wayOf(history_.record(event)).first == each.events - 1;
+        });
+        return next == steps_.end() || isOfEarlier ||
                (!next->has(Cut::way) && !next->has(Cut::step) &&
                 std::none_of(plan_.unticked.begin(), plan_.unticked.end(), isAhead));
     }

@@ -31,6 +31,8 @@ struct StepParts {
     std::string brief{};
     /// The fewest words for a step that must not vanish soon; empty for others.
     std::string shortest{};
+    /// Whether those leave out something that few runs have.
+    bool hasRareAside = false;
     raft::Keeping keeping = raft::Keeping::usually;
     /// Whether it only remarks on messages, which can play under another text just as well.
     bool isRemark = false;

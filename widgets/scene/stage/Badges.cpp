@@ -5,8 +5,8 @@
 #include <cmath>
 #include <numbers>
 
-// A clock face, a disk filled partly or to the top, a barred circle, and a table; red for what stops a server from
-// working.
+// A clock face, a disk filled partly or to the top, a barred circle, two chevrons, and a table; red for what stops a
+// server from working.
 
 namespace scene {
 
@@ -81,6 +81,13 @@ void drawBarred(Sketch& sketch, Point center, double reach, Stroke stroke) {
     sketch.line(center - slant, center + slant, stroke);
 }
 
+void drawChevrons(Sketch& sketch, Point center, double reach, Stroke stroke) {
+    for (const double tip : {-0.7, 0.0}) {
+        const Point top = center + Point{0, tip * reach};
+        sketch.polyline({top + Point{-0.7, 0.7} * reach, top, top + Point{0.7, 0.7} * reach}, stroke);
+    }
+}
+
 /// Two lines of a table.
 void drawTable(Sketch& sketch, Point center, double reach, Stroke stroke) {
     sketch.box(around(center, 1.7 * reach, 1.5 * reach), 0.2 * reach, {}, stroke);
@@ -99,6 +106,8 @@ void drawBadge(Sketch& sketch, BadgeKind kind, Point center, double reach, Color
         return drawDisk(sketch, center, reach, stroke, 0.95);
     case BadgeKind::blocked:
         return drawBarred(sketch, center, reach, stroke);
+    case BadgeKind::priority:
+        return drawChevrons(sketch, center, reach, stroke);
     case BadgeKind::keys:
         return drawTable(sketch, center, reach, stroke);
     }
@@ -118,6 +127,8 @@ std::vector<Badge> badgesOf(const ServerFact& fact, const Words& words) {
     // A stopped server sends and receives nothing anyway.
     if ((fact.blockedOut || fact.blockedIn) && fact.health != Health::stopped)
         badges.push_back({BadgeKind::blocked, blockedWords(fact, words)});
+    if (fact.priority > 0)
+        badges.push_back({BadgeKind::priority, std::to_string(fact.priority)});
     if (!fact.keys.empty())
         badges.push_back({BadgeKind::keys, fact.keys});
     return badges;

@@ -17,6 +17,7 @@ enum class BadgeKind : std::uint8_t {
     slowDisk, ///< its writes are slow
     fullDisk, ///< it cannot store anything more
     blocked,  ///< messages that it sends or receives are blocked
+    priority, ///< it is preferred in elections
     keys,     ///< what its state machine holds
 };
 

@@ -89,6 +89,9 @@ public:
         drawHint(drawDefects(y));
         if (const raft::Request* request = requestToShow(frame_))
             drawRequest(*request);
+        // It needs a corner, while the words of a side can stand anywhere on it.
+        if (needsEntryKey(frame_))
+            drawEntryKey();
         if (frame_.partingLine.size() > 1) {
             drawPreview();
         } else {
@@ -97,8 +100,6 @@ public:
         }
         for (const LinkFact& link : facts_.links)
             drawLatency(link);
-        if (needsEntryKey(frame_))
-            drawEntryKey();
         if (const auto open = openMessage(frame_))
             drawMessageCard(sketch_, *open, wordsOf(*open, frame_.cluster, canvas_.words), layout_,
                             frame_.options.keptCorner);

@@ -330,6 +330,8 @@ private:
 
     static void addConditions(const ServerFact& fact, Clauses& line) {
         const std::string& kind = fact.blockedKind;
+        if (fact.priority > 0)
+            line.add({QT_TRANSLATE_NOOP("text", "priority %1"), {std::to_string(fact.priority)}});
         if (fact.clockSpeed != raft::kTrueSpeed)
             line.add({QT_TRANSLATE_NOOP("text", "clock at %1 times the speed"), {raft::speedText(fact.clockSpeed)}});
         if (fact.disk.full)
