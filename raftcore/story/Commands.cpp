@@ -45,7 +45,7 @@ void Commands::observe(const Telling& telling) {
     justDeleted_.clear();
     const auto* submit = telling.event.action ? telling.event.action->as<action::Submit>() : nullptr;
     if (const auto* timing = telling.event.action ? telling.event.action->as<action::SetTiming>() : nullptr)
-        isTimed_ = isTimed_ || (timing->latency && (timing->from != 0 || timing->to != 0));
+        isTimed_ = isTimed_ || timing->latency;
     if (const auto* disk = telling.event.action ? telling.event.action->as<action::Disk>() : nullptr)
         isTimed_ = isTimed_ || disk->state == DiskState::slow;
     if (submit && telling.reason(Reason::clientEnqueues))

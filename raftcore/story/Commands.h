@@ -74,7 +74,7 @@ private:
     std::map<Key, Open> doomed_;
     /// The latest commands that are committed, with the servers that held them at that moment.
     std::map<Key, Open> done_;
-    /// True once some links were made slower than others, so that it matters how long a commit takes.
+    /// True once somebody has set a latency or slowed a disk, so that it matters how long a commit takes.
     bool isTimed_ = false;
     bool isLoneVoterTold_ = false;
     /// By the server's number.

@@ -184,7 +184,7 @@ static Text firstCandidateText(const Telling& telling, Role before) {
     if (!telling.host->knows(part::kCurrentTerm))
         return {QT_TRANSLATE_NOOP("text", "%1 asks for votes."), arguments};
     if (telling.state().role == Role::preCandidate)
-        return {QT_TRANSLATE_NOOP("text", "%1 asks the others whether it could win an election."), arguments};
+        return {kBeginsPreVote, arguments};
     if (telling.reason(Reason::electionTransferred))
         return {hasGivenUpTransfer(telling) ? kTakesOverLate : kTakesOver, arguments};
     if (telling.host->isGuest() || telling.event.action || before != Role::follower)

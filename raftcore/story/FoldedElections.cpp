@@ -32,7 +32,8 @@ static void addTimeout(StoryStep& victory, const StoryStep& attempt) {
     if (attempt.text.source == kHearsNoLeader && isRefusedForItsLog(victory) &&
         victory.servers.front() == attempt.servers.front())
         addSentences(text, std::exchange(text, attempt.text));
-    if ((attempt.text.source != kHearsNoLeader && attempt.text.source != kTriesAfterFailure) ||
+    if ((attempt.text.source != kHearsNoLeader && attempt.text.source != kTriesAfterFailure &&
+         attempt.text.source != kBeginsPreVote) ||
         victory.kind != StoryKind::leader || victory.servers.front() != attempt.servers.front())
         return;
     if (text.source == kWinsWithVote)

@@ -189,7 +189,10 @@ void Followers::followReturn(const Telling& telling) {
     if (returnedIn == 0 || returnedIn == term)
         return;
     const Term before = std::exchange(returnedIn, 0);
-    if (leader == 0 || telling.sender() != leader || state.leader != leader || !telling.isSound ||
+    // The same message can tell it what is committed, and one sentence about it is enough.
+    const bool isTold = !telling.steps.empty() && telling.steps.back().event == telling.event.record.index &&
+                        telling.steps.back().text.source == kLearnsCommits && term == before + 1;
+    if (leader == 0 || telling.sender() != leader || state.leader != leader || !telling.isSound || isTold ||
         repairOf(state.id).isBehind || !endAlike(state.persistent.log, telling.cluster.server(leader).persistent.log))
         return;
     telling.tellOfHost(StoryKind::caughtUp,

@@ -15,6 +15,8 @@ inline constexpr const char* kSent = QT_TRANSLATE_NOOP("text", "A client sends %
 inline constexpr const char* kAsksThroughLog = QT_TRANSLATE_NOOP("text", "A client asks %1 for %2, through the log.");
 inline constexpr const char* kAsksForVotes = QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2.");
 inline constexpr const char* kAsksForVotesToo = QT_TRANSLATE_NOOP("text", "%1 asks for votes in term %2, too.");
+inline constexpr const char* kBeginsPreVote =
+    QT_TRANSLATE_NOOP("text", "%1 asks the others whether it could win an election.");
 inline constexpr const char* kCrashes = QT_TRANSLATE_NOOP("text", "%1 crashes.");
 inline constexpr const char* kRestarts = QT_TRANSLATE_NOOP("text", "%1 restarts.");
 inline constexpr const char* kKeepsMajority = QT_TRANSLATE_NOOP("text", "%1 still reaches a majority: %2 of %3.");

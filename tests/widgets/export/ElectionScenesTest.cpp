@@ -479,4 +479,15 @@ TEST_F(ElectionScenes, APriorityIsDrawnAndItsTimeoutIsTold) {
     EXPECT_TRUE(scene::badgesOf(facts.servers.at(0), pictureWords()).empty());
 }
 
+TEST_F(ElectionScenes, AVictoryAfterAPreVoteNamesItsTimeout) {
+    act(write(400, "x=1") + R"(, {"at": 500, "do": "stop", "server": 3})", 90, 3, R"({"preVote": true})");
+    EXPECT_TRUE(has({stepWith("wins term 2").text}, "times out, and wins")) << stepWith("wins term 2").text;
+}
+
+TEST_F(ElectionScenes, OneMessageToARestartedServerIsToldOnce) {
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 3}, {"at": 900, "do": "restart", "server": 3})",
+        100);
+    EXPECT_EQ(stepWith("how much is committed").text, "S3 hears from S1 how much is committed, and applies x=1 again.");
+}
+
 } // namespace raftarium

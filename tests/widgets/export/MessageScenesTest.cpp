@@ -236,4 +236,9 @@ TEST_F(MessageScenes, BesideADroppedCopyTheOtherOneIsStillOnItsWay) {
     EXPECT_TRUE(has(texts(), "S3 has no answer from S1 and S2 yet, and sends x=1 again."));
 }
 
+TEST_F(MessageScenes, ACommitOnASlowNetworkSaysHowLongItTook) {
+    act(R"({"at": 400, "do": "setTiming", "latency": [50, 50]}, )" + write(500, "x=1"), 60);
+    EXPECT_TRUE(has(texts(), "x=1 is committed. That took 100 ms.")) << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium
