@@ -29521,12 +29521,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 kann nur mit den Antworten von %2 der %3 rechnen.</translation>
     </message>
     <message>
-        <source>%1 needs both majorities, but reaches only %2 of the %3 new voters.</source>
-        <translation>%1 braucht beide Mehrheiten, erreicht aber nur %2 der %3 neuen Wähler.</translation>
+        <source>%1 needs both majorities, but reaches only %2 of the new voters %3.</source>
+        <translation>%1 braucht beide Mehrheiten, erreicht aber nur %2 der neuen Wähler %3.</translation>
     </message>
     <message>
-        <source>%1 needs both majorities, but reaches only %2 of the %3 old voters.</source>
-        <translation>%1 braucht beide Mehrheiten, erreicht aber nur %2 der %3 alten Wähler.</translation>
+        <source>%1 needs both majorities, but reaches only %2 of the old voters %3.</source>
+        <translation>%1 braucht beide Mehrheiten, erreicht aber nur %2 der alten Wähler %3.</translation>
     </message>
     <message>
         <source>%1 still leads, but cannot commit.</source>
@@ -31422,10 +31422,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hat %2 nicht und bekommt deshalb zu wenige Stimmen.</translation>
     </message>
     <message>
-        <source>%1 compete for votes in term %2.</source>
-        <translation>%1 werben in Term %2 um Stimmen.</translation>
-    </message>
-    <message>
         <source>One leader follows another.</source>
         <translation>Ein Leader folgt auf den anderen.</translation>
     </message>
@@ -32159,6 +32155,122 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%2 finds that the log of %1 is empty.</source>
         <translation>%2 stellt fest, dass das Log von %1 leer ist.</translation>
+    </message>
+    <message>
+        <source>Enough servers run, but with these messages blocked nobody can be elected.</source>
+        <translation>Es laufen genug Server, aber solange diese Nachrichten blockiert sind, kann niemand gewählt werden.</translation>
+    </message>
+    <message>
+        <source>A vote counts even if its server has crashed since.</source>
+        <translation>Eine Stimme zählt auch, wenn ihr Server inzwischen abgestürzt ist.</translation>
+    </message>
+    <message>
+        <source>No majority is left, but votes that were already given still count.</source>
+        <translation>Es gibt keine Mehrheit mehr, aber schon abgegebene Stimmen zählen weiter.</translation>
+    </message>
+    <message>
+        <source>From now on, a leader goes back by whole terms when a log does not match.</source>
+        <translation>Von nun an geht ein Leader um ganze Terms zurück, wenn ein Log nicht passt.</translation>
+    </message>
+    <message>
+        <source>From now on, a leader goes back entry by entry when a log does not match.</source>
+        <translation>Von nun an geht ein Leader Eintrag für Eintrag zurück, wenn ein Log nicht passt.</translation>
+    </message>
+    <message>
+        <source>From now on, a read needs no entry if a majority confirms the leader.</source>
+        <translation>Von nun an braucht Lesen keinen Eintrag, wenn eine Mehrheit den Leader bestätigt.</translation>
+    </message>
+    <message>
+        <source>From now on, a safe read goes through the log.</source>
+        <translation>Von nun an geht sicheres Lesen durch das Log.</translation>
+    </message>
+    <message>
+        <source>From now on, a leader sends entries while its own disk is still writing them.</source>
+        <translation>Von nun an sendet ein Leader Einträge, während seine eigene Platte sie noch schreibt.</translation>
+    </message>
+    <message>
+        <source>From now on, a leader writes entries before it sends them.</source>
+        <translation>Von nun an schreibt ein Leader Einträge, bevor er sie sendet.</translation>
+    </message>
+    <message>
+        <source>From now on, a leader steps down if its disk is full.</source>
+        <translation>Von nun an tritt ein Leader zurück, wenn seine Platte voll ist.</translation>
+    </message>
+    <message>
+        <source>A leader no longer steps down if its disk is full.</source>
+        <translation>Ein Leader tritt nicht mehr zurück, wenn seine Platte voll ist.</translation>
+    </message>
+    <message>
+        <source>From now on, a message can carry up to %1 entries.</source>
+        <translation>Von nun an kann eine Nachricht bis zu %1 Einträge tragen.</translation>
+    </message>
+    <message>
+        <source>From now on, a message carries one entry at most.</source>
+        <translation>Von nun an trägt eine Nachricht höchstens einen Eintrag.</translation>
+    </message>
+    <message>
+        <source>Entries are no longer batched.</source>
+        <translation>Einträge werden nicht mehr gebündelt.</translation>
+    </message>
+    <message>
+        <source>From now on, a leader sends up to %1 messages to a follower without waiting for answers.</source>
+        <translation>Von nun an sendet ein Leader einem Follower bis zu %1 Nachrichten, ohne auf Antworten zu warten.</translation>
+    </message>
+    <message>
+        <source>From now on, a leader waits for each answer before it sends more entries.</source>
+        <translation>Von nun an wartet ein Leader auf jede Antwort, bevor er weitere Einträge sendet.</translation>
+    </message>
+    <message>
+        <source>Heartbeats now come every %1 ms, and election timers run for %2 ms.</source>
+        <translation>Heartbeats kommen jetzt alle %1 ms, und die Wahltimer laufen %2 ms.</translation>
+    </message>
+    <message>
+        <source>Some messages arrive twice from now on.</source>
+        <translation>Von nun an kommen manche Nachrichten doppelt an.</translation>
+    </message>
+    <message>
+        <source>A write to disk now takes %1 ms.</source>
+        <translation>Schreiben auf die Platte dauert jetzt %1 ms.</translation>
+    </message>
+    <message>
+        <source>Election timers no longer run out by themselves.</source>
+        <translation>Die Wahltimer laufen nicht mehr von selbst ab.</translation>
+    </message>
+    <message>
+        <source>Leaders no longer send heartbeats by themselves.</source>
+        <translation>Leader senden nicht mehr von selbst Heartbeats.</translation>
+    </message>
+    <message>
+        <source>From now on, each server takes a snapshot every %1 entries.</source>
+        <translation>Von nun an macht jeder Server alle %1 Einträge einen Snapshot.</translation>
+    </message>
+    <message>
+        <source>So a follower can time out between two heartbeats.</source>
+        <translation>Der Timer eines Followers kann also zwischen zwei Heartbeats ablaufen.</translation>
+    </message>
+    <message>
+        <source>When requests for votes get lost</source>
+        <translation>Wenn Bitten um Stimmen verloren gehen</translation>
+    </message>
+    <message>
+        <source>Heartbeats must come sooner than election timeouts</source>
+        <translation>Heartbeats müssen vor dem Wahl-Timeout kommen</translation>
+    </message>
+    <message>
+        <source>A vote counts even after its server has crashed</source>
+        <translation>Eine Stimme zählt auch nach dem Absturz ihres Servers</translation>
+    </message>
+    <message>
+        <source>Several servers can act as leader, but only the newest commits</source>
+        <translation>Mehrere Server können als Leader auftreten, aber nur der neueste committet</translation>
+    </message>
+    <message>
+        <source>Nobody has won yet, and %1 asks for votes in term %2.</source>
+        <translation>Noch hat niemand gewonnen, und %1 bittet in Term %2 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>Nobody has won yet, and %1 compete in term %2.</source>
+        <translation>Noch hat niemand gewonnen, und %1 konkurrieren in Term %2.</translation>
     </message>
 </context>
 </TS>

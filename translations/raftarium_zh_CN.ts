@@ -29489,12 +29489,12 @@ Click to go to the event that wrote it.</source>
         <translation>%1 只能得到 %3中 %2 个的回复。</translation>
     </message>
     <message>
-        <source>%1 needs both majorities, but reaches only %2 of the %3 new voters.</source>
-        <translation>%1 需要两个多数派，但只能联系到 %3 个新投票成员中的 %2 个。</translation>
+        <source>%1 needs both majorities, but reaches only %2 of the new voters %3.</source>
+        <translation>%1 需要两个多数派，但只能联系到新投票成员 %3 中的 %2 个。</translation>
     </message>
     <message>
-        <source>%1 needs both majorities, but reaches only %2 of the %3 old voters.</source>
-        <translation>%1 需要两个多数派，但只能联系到 %3 个旧投票成员中的 %2 个。</translation>
+        <source>%1 needs both majorities, but reaches only %2 of the old voters %3.</source>
+        <translation>%1 需要两个多数派，但只能联系到旧投票成员 %3 中的 %2 个。</translation>
     </message>
     <message>
         <source>%1 still leads, but cannot commit.</source>
@@ -31390,10 +31390,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 缺少 %2，因此得票不够。</translation>
     </message>
     <message>
-        <source>%1 compete for votes in term %2.</source>
-        <translation>%1 在任期 %2 争夺选票。</translation>
-    </message>
-    <message>
         <source>One leader follows another.</source>
         <translation>领导者不断更替。</translation>
     </message>
@@ -32127,6 +32123,122 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%2 finds that the log of %1 is empty.</source>
         <translation>%2 发现 %1 的日志是空的。</translation>
+    </message>
+    <message>
+        <source>Enough servers run, but with these messages blocked nobody can be elected.</source>
+        <translation>运行的服务器足够多，但这些消息被阻断时谁也无法当选。</translation>
+    </message>
+    <message>
+        <source>A vote counts even if its server has crashed since.</source>
+        <translation>即使投票的服务器随后崩溃，选票仍然有效。</translation>
+    </message>
+    <message>
+        <source>No majority is left, but votes that were already given still count.</source>
+        <translation>多数派已不存在，但已经投出的选票仍然有效。</translation>
+    </message>
+    <message>
+        <source>From now on, a leader goes back by whole terms when a log does not match.</source>
+        <translation>从现在起，日志不匹配时领导者按整个任期回退。</translation>
+    </message>
+    <message>
+        <source>From now on, a leader goes back entry by entry when a log does not match.</source>
+        <translation>从现在起，日志不匹配时领导者逐个条目回退。</translation>
+    </message>
+    <message>
+        <source>From now on, a read needs no entry if a majority confirms the leader.</source>
+        <translation>从现在起，只要多数派确认了领导者，读取就不需要条目。</translation>
+    </message>
+    <message>
+        <source>From now on, a safe read goes through the log.</source>
+        <translation>从现在起，安全的读取要经过日志。</translation>
+    </message>
+    <message>
+        <source>From now on, a leader sends entries while its own disk is still writing them.</source>
+        <translation>从现在起，领导者在自己的磁盘还在写入条目时就发送它们。</translation>
+    </message>
+    <message>
+        <source>From now on, a leader writes entries before it sends them.</source>
+        <translation>从现在起，领导者先写入条目再发送。</translation>
+    </message>
+    <message>
+        <source>From now on, a leader steps down if its disk is full.</source>
+        <translation>从现在起，磁盘已满的领导者会退位。</translation>
+    </message>
+    <message>
+        <source>A leader no longer steps down if its disk is full.</source>
+        <translation>磁盘已满的领导者不再退位。</translation>
+    </message>
+    <message>
+        <source>From now on, a message can carry up to %1 entries.</source>
+        <translation>从现在起，一条消息最多可以携带 %1 个条目。</translation>
+    </message>
+    <message>
+        <source>From now on, a message carries one entry at most.</source>
+        <translation>从现在起，一条消息最多携带一个条目。</translation>
+    </message>
+    <message>
+        <source>Entries are no longer batched.</source>
+        <translation>条目不再批量处理。</translation>
+    </message>
+    <message>
+        <source>From now on, a leader sends up to %1 messages to a follower without waiting for answers.</source>
+        <translation>从现在起，领导者最多向一个跟随者发送 %1 条消息而不等待回复。</translation>
+    </message>
+    <message>
+        <source>From now on, a leader waits for each answer before it sends more entries.</source>
+        <translation>从现在起，领导者等到每个回复后才发送更多条目。</translation>
+    </message>
+    <message>
+        <source>Heartbeats now come every %1 ms, and election timers run for %2 ms.</source>
+        <translation>心跳现在每 %1 ms 一次，而选举计时器为 %2 ms。</translation>
+    </message>
+    <message>
+        <source>Some messages arrive twice from now on.</source>
+        <translation>从现在起，有些消息会到达两次。</translation>
+    </message>
+    <message>
+        <source>A write to disk now takes %1 ms.</source>
+        <translation>写入磁盘现在需要 %1 ms。</translation>
+    </message>
+    <message>
+        <source>Election timers no longer run out by themselves.</source>
+        <translation>选举计时器不再自行到期。</translation>
+    </message>
+    <message>
+        <source>Leaders no longer send heartbeats by themselves.</source>
+        <translation>领导者不再自行发送心跳。</translation>
+    </message>
+    <message>
+        <source>From now on, each server takes a snapshot every %1 entries.</source>
+        <translation>从现在起，每台服务器每 %1 个条目做一次快照。</translation>
+    </message>
+    <message>
+        <source>So a follower can time out between two heartbeats.</source>
+        <translation>所以跟随者可能在两次心跳之间超时。</translation>
+    </message>
+    <message>
+        <source>When requests for votes get lost</source>
+        <translation>当投票请求丢失时</translation>
+    </message>
+    <message>
+        <source>Heartbeats must come sooner than election timeouts</source>
+        <translation>心跳必须早于选举超时到来</translation>
+    </message>
+    <message>
+        <source>A vote counts even after its server has crashed</source>
+        <translation>服务器崩溃后，它的选票仍然有效</translation>
+    </message>
+    <message>
+        <source>Several servers can act as leader, but only the newest commits</source>
+        <translation>多台服务器可以同时自认领导者，但只有最新的能提交</translation>
+    </message>
+    <message>
+        <source>Nobody has won yet, and %1 asks for votes in term %2.</source>
+        <translation>还没有人当选，%1 在任期 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>Nobody has won yet, and %1 compete in term %2.</source>
+        <translation>还没有人当选，%1 在任期 %2 竞选。</translation>
     </message>
 </context>
 </TS>

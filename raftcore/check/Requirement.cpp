@@ -11,6 +11,14 @@ static constexpr Time kPerMinute = 60'000'000;
 /// At this loss rate or above, followers miss several heartbeats in a row.
 static constexpr std::uint32_t kMuchLoss = kCertain / 10 * 3;
 
+static Time longestSilence(const Timing& timing) {
+    return timing.heartbeat + timing.link.latency.high - timing.link.latency.low;
+}
+
+bool areHeartbeatsTooRare(const Timing& timing) {
+    return timing.heartbeats == TimerMode::automatic && longestSilence(timing) >= timing.electionTimeout.low;
+}
+
 TimingRequirement timingRequirement(const Cluster& cluster) {
     const Timing& timing = cluster.timing();
     const Weather& weather = cluster.weather();
@@ -29,11 +37,10 @@ TimingRequirement timingRequirement(const Cluster& cluster) {
         warn(QT_TRANSLATE_NOOP("text", "Election timers are manual: no server campaigns by itself."), {});
     if (timing.heartbeats == TimerMode::manual && timing.electionTimers == TimerMode::automatic)
         warn(QT_TRANSLATE_NOOP("text", "Heartbeats are manual: followers hear nothing, and depose every leader."), {});
-    const Time silence = timing.heartbeat + timing.link.latency.high - timing.link.latency.low;
-    if (timing.heartbeats == TimerMode::automatic && silence >= timeout.low)
+    if (areHeartbeatsTooRare(timing))
         warn(QT_TRANSLATE_NOOP("text", "Up to %1 ms pass between two heartbeats, but a follower may wait only %2 ms: "
                                        "working leaders are deposed."),
-             {milliseconds(silence), milliseconds(timeout.low)});
+             {milliseconds(longestSilence(timing)), milliseconds(timeout.low)});
     const bool hasElectionTimers = timing.electionTimers == TimerMode::automatic;
     if (hasElectionTimers && found.broadcast * kMuchMore > timeout.low)
         warn(QT_TRANSLATE_NOOP("text", "An answer takes about %1 ms, and the next server campaigns after %2 ms: "

@@ -21,6 +21,9 @@ struct TimingRequirement {
     std::vector<Text> warnings;
 };
 
+/// Whether an election timer can run out between two heartbeats that both arrive.
+bool areHeartbeatsTooRare(const Timing& timing);
+
 /// Compares a cluster's current timing and random faults with the requirement.
 TimingRequirement timingRequirement(const Cluster& cluster);
 

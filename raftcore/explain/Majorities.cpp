@@ -77,6 +77,9 @@ Text noElectionText(const Cluster& cluster) {
                     [&](const Host& host) { return !host.isActive() || isCutOff(host); }) &&
         std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))
         return QT_TRANSLATE_NOOP("text", "The two running servers do not reach each other, so nobody can be elected.");
+    if (2 * running > cluster.hosts().size() && !cluster.network().hasCuts() &&
+        !cluster.network().blockades().empty() && std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))
+        return QT_TRANSLATE_NOOP("text", "Enough servers run, but with these messages blocked nobody can be elected.");
     if (2 * running > cluster.hosts().size() || !std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))
         return QT_TRANSLATE_NOOP("text", "No server reaches a majority, so nobody can be elected.");
     return {running == 1 ? QT_TRANSLATE_NOOP("text", "Only %1 of %2 servers runs, so nobody can be elected.")

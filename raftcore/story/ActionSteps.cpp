@@ -7,6 +7,7 @@
 #include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/Followers.h"
+#include "raftcore/story/Settings.h"
 #include "raftcore/story/Standing.h"
 
 #include <algorithm>
@@ -59,42 +60,6 @@ constexpr std::array<const char*, 4> kBlocked{QT_TRANSLATE_NOOP("text", "%1 no l
                                               QT_TRANSLATE_NOOP("text", "%1 from %2 no longer get to %3.")};
 constexpr const char* kNoneBlocked = QT_TRANSLATE_NOOP("text", "Messages are no longer blocked.");
 constexpr const char* kFewerBlocked = QT_TRANSLATE_NOOP("text", "Fewer messages are blocked.");
-
-struct SwitchText {
-    std::optional<bool> action::SetOptions::*option;
-    const char* on;
-    const char* off;
-};
-
-constexpr auto kSwitchTexts = std::to_array<SwitchText>({
-    {&action::SetOptions::noOp,
-     QT_TRANSLATE_NOOP("text", "From now on, a new leader begins its term with an empty entry."),
-     QT_TRANSLATE_NOOP("text", "A new leader no longer begins its term with an empty entry.")},
-    {&action::SetOptions::leaderStickiness,
-     QT_TRANSLATE_NOOP("text", "From now on, a server that hears its leader gives no vote."),
-     QT_TRANSLATE_NOOP("text", "From now on, a server also votes while it hears its leader.")},
-    {&action::SetOptions::preVote,
-     QT_TRANSLATE_NOOP("text",
-                       "PreVote is turned on: a server now asks whether it could win before it begins a new term."),
-     QT_TRANSLATE_NOOP("text", "A server no longer asks whether it could win before it begins a new term.")},
-    {&action::SetOptions::checkQuorum,
-     QT_TRANSLATE_NOOP("text",
-                       "CheckQuorum is turned on: a leader now steps down if it does not hear from a majority."),
-     QT_TRANSLATE_NOOP("text", "A leader no longer steps down if it does not hear from a majority.")},
-    {&action::SetOptions::leaseReads,
-     QT_TRANSLATE_NOOP("text", "From now on, a leader with a lease answers reads at once."),
-     QT_TRANSLATE_NOOP("text", "Leaders no longer rely on a lease.")},
-    {&action::SetOptions::sessions,
-     QT_TRANSLATE_NOOP("text", "From now on, clients number their commands, so that none is executed twice."),
-     QT_TRANSLATE_NOOP("text", "Clients no longer number their commands.")},
-});
-
-constexpr auto kSilentSwitches = std::to_array<std::pair<std::optional<bool> action::SetOptions::*, const char*>>({
-    {&action::SetOptions::leadershipTransfer, QT_TRANSLATE_NOOP("text", "Transfers of leadership are turned on.")},
-    {&action::SetOptions::jointConsensus, QT_TRANSLATE_NOOP("text", "Joint consensus is turned on.")},
-    {&action::SetOptions::singleServerChanges, QT_TRANSLATE_NOOP("text", "Changes of a single server are turned on.")},
-    {&action::SetOptions::electionPriority, QT_TRANSLATE_NOOP("text", "Priorities in elections are turned on.")},
-});
 
 class ActionTeller {
 public:
@@ -297,55 +262,25 @@ private:
         return true;
     }
 
-    [[nodiscard]] bool tellTiming(const action::SetTiming& timing) const {
-        const auto range = [](TimeRange times) {
-            return asFigure(milliseconds(times.low)) +
-                   (times.high == times.low ? "" : "–" + asFigure(milliseconds(times.high)));
-        };
-        if (timing.latency && timing.from != 0 && timing.to != 0)
-            return say({QT_TRANSLATE_NOOP("text", "Messages from %2 to %3 now take %1 ms."),
-                        {range(*timing.latency), nameOf(timing.from), nameOf(timing.to)}},
-                       {timing.from, timing.to});
-        if (timing.electionTimeout)
-            return say(
-                {QT_TRANSLATE_NOOP("text", "Election timers now run for %1 ms."), {range(*timing.electionTimeout)}});
-        if (timing.latency && timing.from == 0 && timing.to == 0)
-            return say({QT_TRANSLATE_NOOP("text", "Messages now take %1 ms."), {range(*timing.latency)}});
-        if (timing.loss)
-            return say(*timing.loss > 0 ? QT_TRANSLATE_NOOP("text", "Some messages get lost from now on.")
-                                        : QT_TRANSLATE_NOOP("text", "Fewer messages get lost from now on."));
-        if (timing.electionTimers == TimerMode::automatic || timing.heartbeats == TimerMode::automatic)
-            return mention(QT_TRANSLATE_NOOP("text", "The timers run by themselves now."));
-        return mention(QT_TRANSLATE_NOOP("text", "The timing changes."));
-    }
-
-    /// One switch is told by what it does. Several at once only set the scene.
-    [[nodiscard]] bool tellOptions(const action::SetOptions& set) const {
-        for (const SwitchText& each : kSwitchTexts) {
-            action::SetOptions alone{};
-            alone.*each.option = set.*each.option;
-            if (set.*each.option && set == alone)
-                return say(*(set.*each.option) ? each.on : each.off);
-        }
-        // The window turns these on by itself, together with the first action that needs them.
-        for (const auto& [option, sentence] : kSilentSwitches) {
-            action::SetOptions alone{};
-            alone.*option = true;
-            if (set == alone)
-                return mention(sentence);
-        }
-        action::SetOptions ofSnapshots{};
-        ofSnapshots.snapshots = set.snapshots;
-        return mention(set.snapshots && set == ofSnapshots
-                           ? QT_TRANSLATE_NOOP("text", "The settings for snapshots change.")
-                           : QT_TRANSLATE_NOOP("text", "The settings of the protocol change."));
+    /// A change without words of its own only sets the scene, if it comes at the start.
+    [[nodiscard]] bool tellSetting(Text text, const char* otherwise, std::vector<ServerId> servers = {}) const {
+        if (!text.empty())
+            return say(std::move(text), std::move(servers));
+        return telling_.event.record.time > 0 ? say(otherwise) : mention(otherwise);
     }
 
     [[nodiscard]] bool tellOfSettings() const {
         if (const auto* timing = action_.as<action::SetTiming>())
-            return tellTiming(*timing);
-        if (const auto* options = action_.as<action::SetOptions>())
-            return tellOptions(*options);
+            return startsTimers(*timing)
+                       ? mention(QT_TRANSLATE_NOOP("text", "The timers run by themselves now."))
+                       : tellSetting(timingText(*timing, cluster_), QT_TRANSLATE_NOOP("text", "The timing changes."),
+                                     {timing->from, timing->to});
+        if (const auto* options = action_.as<action::SetOptions>()) {
+            const Text preparation = preparationText(*options);
+            return preparation.empty() ? tellSetting(optionsText(*options),
+                                                     QT_TRANSLATE_NOOP("text", "The settings of the protocol change."))
+                                       : mention(preparation);
+        }
         if (const auto* weather = action_.as<action::SetWeather>())
             return say(weather->weather.isCalm() ? QT_TRANSLATE_NOOP("text", "The random faults end.")
                                                  : QT_TRANSLATE_NOOP("text", "Faults happen at random from now on."));

@@ -427,6 +427,9 @@ void Elections::win(const Telling& telling, const Seen& before) {
                                 ? kFirstByClock
                                 : QT_TRANSLATE_NOOP("text", "The fast clock of %1 has shortened its timeout."),
                             {telling.name()}});
+    const auto hasVotedAndCrashed = [&voters](const Host& host) { return host.stopped && voters.contains(host.id()); };
+    if (std::any_of(telling.cluster.hosts().begin(), telling.cluster.hosts().end(), hasVotedAndCrashed))
+        addSentences(text, kAbsentVoteCounts);
     ServerSet unaware;
     for (const Host& other : telling.cluster.hosts()) {
         // A log can lack the line in which the old leader steps down.

@@ -60,9 +60,9 @@ inline constexpr const char* kReachesAgainInShort = QT_TRANSLATE_NOOP("text", "%
 inline constexpr const char* kReachesBothAgain = QT_TRANSLATE_NOOP("text", "%1 reaches both majorities again.");
 inline constexpr const char* kKeepsBothMajorities = QT_TRANSLATE_NOOP("text", "%1 still reaches both majorities.");
 inline constexpr const char* kLacksNewMajority =
-    QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the %3 new voters.");
+    QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the new voters %3.");
 inline constexpr const char* kLacksOldMajority =
-    QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the %3 old voters.");
+    QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the old voters %3.");
 inline constexpr const char* kCanStillElect =
     QT_TRANSLATE_NOOP("text", "A majority is left, and can still elect a leader.");
 inline constexpr const char* kHearsOfHigherTerm =
@@ -182,6 +182,8 @@ inline constexpr const char* kWaitsForNewEntry = QT_TRANSLATE_NOOP(
     "text", "A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.");
 inline constexpr const char* kAbsentCopyCounts = QT_TRANSLATE_NOOP(
     "text", "What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.");
+inline constexpr const char* kAbsentVoteCounts =
+    QT_TRANSLATE_NOOP("text", "A vote counts even if its server has crashed since.");
 inline constexpr const char* kIsToBeLearner =
     QT_TRANSLATE_NOOP("text", "An operator asks to make %1 a learner, without a vote.");
 inline constexpr const char* kReadMisses =

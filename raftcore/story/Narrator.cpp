@@ -321,8 +321,15 @@ static Text raisedTermText(const Cluster& cluster, Term won) {
 
 /// What a fault or a restart means if the cluster stays in the trouble that it was in.
 static Text lastingTroubleText(const Cluster& cluster, Prospect prospect, bool isFault, bool wasReplaceable) {
+    const auto reachesEnough = [&cluster](const Host& host) {
+        return host.isActive() && reachesMajority(cluster, host.id(), MessageKind::requestVote);
+    };
+    if (prospect == Prospect::electionPossible && (!isFault || cluster.leader() != 0))
+        return {};
     if (prospect == Prospect::electionPossible)
-        return isFault && cluster.leader() == 0 ? kCanStillElect : Text();
+        return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), reachesEnough)
+                   ? kCanStillElect
+                   : QT_TRANSLATE_NOOP("text", "No majority is left, but votes that were already given still count.");
     if (prospect == Prospect::leaderLacksMajority && explaining::mayElect(cluster) != wasReplaceable)
         return wasReplaceable ? kNoSideHasMajority : kCanElectAgain;
     const bool isStuck =

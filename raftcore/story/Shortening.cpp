@@ -60,6 +60,8 @@ static int importanceOf(const StoryStep& step) {
         step.text.source == kTakesOverLate || step.text.source == kChangeIsStuck ||
         says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);
+    if (says(step.text, kAbsentVoteCounts))
+        return importanceOf(Kind::mistake);
     if (step.text.source == kTakesOver)
         return importanceOf(Kind::read);
     // Such a rule is at work only because somebody has set it up.
@@ -105,9 +107,12 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
     std::vector<int> all;
     std::optional<std::size_t> lastOutcome;
     bool awaitsOutcome = false;
+    bool hasCrash = false;
     std::vector<IndexedEntry> stuck;
     for (const StoryStep& step : steps) {
-        int own = lastOutcome                   ? importanceOf(step)
+        // After a crash, an election is no beginning, even if the first one has been left out.
+        hasCrash = hasCrash || step.text.source == kCrashes || step.text.source == kSeveralCrash;
+        int own = lastOutcome || hasCrash       ? importanceOf(step)
                   : step.kind == Kind::election ? kBeginsScene
                   : step.kind == Kind::leader   ? kSetsScene
                                                 : importanceOf(step);
@@ -253,6 +258,12 @@ static bool showsLeaderFirst(const Steps& steps, std::size_t position) {
            steps[1].text.source == kCrashes && steps[1].servers.front() == steps[0].servers.front();
 }
 
+/// Beside the picture of a whole network, a commit would not show that it was made in spite of a fault.
+static bool commitsBeforeHealing(const Steps& steps, std::size_t position) {
+    return steps[position].kind == Kind::committed && position + 1 < steps.size() &&
+           steps[position + 1].text.source == kHeals;
+}
+
 /// For each of the `shown` steps, those of `all` since the picture before it that its text will have to name.
 static std::vector<Steps> namedBefore(const Steps& shown, const Steps& all) {
     std::vector<Steps> named(shown.size());
@@ -299,7 +310,8 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
     while (steps.size() > most) {
         std::size_t next = orderOfLeavingOut(steps, kept).front();
         const bool isRoutine = importancesOf(steps, kept)[next] <= importanceOf(Kind::action) &&
-                               taken[next] + taken[next + 1] < kMostJoined && !showsLeaderFirst(steps, next);
+                               taken[next] + taken[next + 1] < kMostJoined && !showsLeaderFirst(steps, next) &&
+                               !commitsBeforeHealing(steps, next);
         std::optional<int> least;
         for (std::size_t i = 0; i + 1 < steps.size() && !isRoutine; ++i) {
             const StoryStep& after = steps[i + 1];

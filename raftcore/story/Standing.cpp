@@ -87,8 +87,9 @@ Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
     const Configuration& members = cluster.server(asker).configuration;
     const ServerSet reached = reachOf(cluster, asker, request);
     const auto share = [&](const char* sentence, const ServerSet& voters) {
-        return Text(sentence, {cluster.nameOf(asker), number(reached.intersection(voters).size()),
-                               members.outgoing.empty() ? countOfVoters(voters, cluster) : number(voters.size())});
+        return Text(sentence,
+                    {cluster.nameOf(asker), number(reached.intersection(voters).size()),
+                     members.outgoing.empty() ? countOfVoters(voters, cluster) : serverNames(voters, cluster)});
     };
     const auto isOnlyHalfLinked = [&](const Host& host) {
         return host.isActive() && !reached.contains(host.id()) &&

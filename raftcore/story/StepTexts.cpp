@@ -69,7 +69,7 @@ Text briefTextOf(const StoryStep& step) {
                   });
     if (text.source == kBeginsJoint)
         text.source = kBeginsJointInShort;
-    if (!text.next.empty())
+    if (!text.next.empty() && !says(text, kAbsentVoteCounts))
         shortenVictory(text);
     std::for_each(text.next.begin(), text.next.end(), shortenVictory);
     return text;

@@ -6,6 +6,7 @@
 #include "raftcore/story/FoldedActions.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Settings.h"
 #include "raftcore/story/StepTexts.h"
 
 #include <algorithm>
@@ -70,8 +71,13 @@ static Text titleOfAction(const Action& action) {
     if (const auto* timing = action.as<action::SetTiming>(); timing && timing->latency && timing->to != 0)
         return timing->latency->low > usual ? QT_TRANSLATE_NOOP("text", "When a link is slow")
                                             : QT_TRANSLATE_NOOP("text", "When one link has a different latency");
-    if (const auto* timing = action.as<action::SetTiming>(); timing && (timing->latency || timing->electionTimeout))
+    if (const auto* timing = action.as<action::SetTiming>();
+        timing && (timing->latency || timing->electionTimeout || timing->heartbeat || timing->diskWrite))
         return QT_TRANSLATE_NOOP("text", "What timing does to Raft");
+    if (const auto* timing = action.as<action::SetTiming>(); timing && (timing->loss > 0U || timing->duplication > 0U))
+        return QT_TRANSLATE_NOOP("text", "Raft on an unreliable network");
+    if (const auto* block = action.as<action::Block>(); block && block->blockade.message == MessageKind::requestVote)
+        return QT_TRANSLATE_NOOP("text", "When requests for votes get lost");
     if (const auto* options = action.as<action::SetOptions>(); options && options->noOp == true)
         return QT_TRANSLATE_NOOP("text", "A new leader begins with an empty entry");
     if (const auto* block = action.as<action::Block>();
@@ -342,6 +348,10 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
                    : QT_TRANSLATE_NOOP("text", "CheckQuorum: a leader without a majority steps down");
     if (run.mentions(story::kWasCandidate) && !run.has(StoryKind::noMajority) && !run.has(StoryKind::lost))
         return QT_TRANSLATE_NOOP("text", "A candidate crashes during its election");
+    if (run.mentions(story::kHeartbeatsTooRare) && run.has(StoryKind::stepsDown))
+        return QT_TRANSLATE_NOOP("text", "Heartbeats must come sooner than election timeouts");
+    if (run.mentions(story::kAbsentVoteCounts))
+        return QT_TRANSLATE_NOOP("text", "A vote counts even after its server has crashed");
     if (run.mentions(story::kFirstByClock))
         return QT_TRANSLATE_NOOP("text", "A server with a fast clock times out first");
     const auto repeats = [](const StoryStep& each) { return story::says(each.text, story::kAppendsDuplicate); };
@@ -421,6 +431,8 @@ static Text titleOfOutcome(const Search& run, const std::vector<Action>& actions
     if (!run.says(story::kRestarts) && run.follows(refusal, StoryKind::leader) &&
         isCommittedIn({run.steps.begin(), refusal}, refusal->commands.back()))
         return QT_TRANSLATE_NOOP("text", "Only a server with all committed entries can win");
+    if (run.mentions(story::kStillActAsLeaders))
+        return QT_TRANSLATE_NOOP("text", "Several servers can act as leader, but only the newest commits");
     if (run.says(story::kSkipsTerms))
         return QT_TRANSLATE_NOOP("text", "A server that has missed elections jumps to the current term");
     return titleOfFaults(actions);

@@ -177,7 +177,7 @@ TEST_F(Story, NamesWhatAShippedScenarioIsAbout) {
         {"stale-read", "A client reads x=old from S1. That is out of date"},
         {"read-index", "S1 cannot answer, because no majority confirms that it still leads."},
         {"snapshot-for-a-late-server", "S3 installs the snapshot"},
-        {"three-become-five", "It needs both majorities, but reaches only 1 of the 3 old voters."},
+        {"three-become-five", "It needs both majorities, but reaches only 1 of the old voters S1, S2 and S3."},
         {"deaf-leader", "It can count on the answers of only 1 of 3 servers."},
         {"late-duplicate", "from another message, and deletes nothing."},
         {"vote-survives", "S2 refuses, because it has already given its vote"},

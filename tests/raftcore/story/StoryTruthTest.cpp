@@ -131,7 +131,7 @@ private:
         if (step.kind != StoryKind::violation && step.kind != StoryKind::mistake && !contains(text, "mistake")) {
             static const std::regex jargon("[a-z][A-Z]|%");
             // An option is named as the user has found it, and explained in the same sentence.
-            static const std::regex option("^\\w+ is turned on:|^With CheckQuorum,");
+            static const std::regex option("(^|\\. )\\w+ is turned on:|^With CheckQuorum,");
             EXPECT_FALSE(std::regex_search(std::regex_replace(text, option, ""), jargon));
         }
         checkImpossible(step, text, now);

@@ -490,4 +490,16 @@ TEST_F(ElectionScenes, OneMessageToARestartedServerIsToldOnce) {
     EXPECT_EQ(stepWith("how much is committed").text, "S3 hears from S1 how much is committed, and applies x=1 again.");
 }
 
+TEST_F(ElectionScenes, TheVoteOfACrashedServerCountsButIsNoMajority) {
+    act(R"({"event": 11, "time": 244749, "do": "stop", "server": 3}, {"event": 18, "time": 410676, "do": "stop", "server": 1},
+           {"event": 31, "time": 589026, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 50, "time": 870332, "do": "restart", "server": 3})",
+        72);
+    EXPECT_EQ(source_->title(), "A vote counts even after its server has crashed");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
+        EXPECT_FALSE(has(told, "A majority is left")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "with the vote of S1. A vote counts even if")) << raft::listOf(told, "\n");
+    }
+}
+
 } // namespace raftarium

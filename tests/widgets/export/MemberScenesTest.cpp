@@ -24,6 +24,13 @@ protected:
                {"at": 510, "do": "changeConfiguration", "voters": [3, 4, 5], "learners": [1, 2], "method": "joint"})",
             170, 5);
     }
+    void actThreeLeaders() {
+        act(R"({"event": 16, "time": 206114, "do": "partition", "groups": [[3]]},
+               {"event": 66, "time": 480306, "do": "partition", "groups": [[1, 2, 5], [3], [4]]},
+               {"event": 128, "time": 691775, "do": "submit", "server": "leader", "command": "set x 1"},
+               {"event": 186, "time": 832484, "do": "healAll"})",
+            216, 5);
+    }
     void actThreeSides() {
         act(R"({"at": 497, "do": "partition", "groups": [[1, 2]]}, {"do": "partition", "groups": [[1, 2], [3], [4, 5]]},
                {"at": 1069, "do": "healAll"}, {"do": "partition", "groups": [[3]]})",
@@ -42,7 +49,7 @@ TEST_F(MemberScenes, EachExportSaysWhyARemovalOfTheLeaderStalls) {
     actStalledRemovalOfLeader();
     EXPECT_EQ(source_->title(), "Joint consensus needs both majorities");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
-        EXPECT_TRUE(has(told, "only 1 of the 2 new voters. The leader itself is not among them."))
+        EXPECT_TRUE(has(told, "only 1 of the new voters S1 and S2. The leader itself is not among them."))
             << raft::listOf(told, "\n");
 }
 
@@ -87,6 +94,19 @@ TEST_F(MemberScenes, DroppingALaterStepKeepsTheMessagesOfAChange) {
     choice.setTick(source_->timeline(), stepWith("Both majorities hold").moment, false);
     open(raft::withStory(run_, choice));
     EXPECT_FALSE(gif().hidden.contains({sending, 2}));
+}
+
+TEST_F(MemberScenes, ACommitBeforeAHealingKeepsItsPanel) {
+    actThreeLeaders();
+    EXPECT_TRUE(has(texts(StepsFor::figure), "it is committed. S1, S2 and S5 are a majority."));
+    EXPECT_EQ(source_->title(), "Several servers can act as leader, but only the newest commits");
+}
+
+TEST_F(MemberScenes, TwoLeadersAreSaidToStepDownOnlyWhenBothHave) {
+    actThreeLeaders();
+    for (const std::string& text :
+         textsWhile([](const raft::Cluster& then) { return then.server(4).role == raft::Role::leader; }))
+        EXPECT_FALSE(has({text}, "step down")) << text;
 }
 
 } // namespace raftarium

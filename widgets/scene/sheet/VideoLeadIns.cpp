@@ -131,7 +131,7 @@ static std::map<raft::Term, Round> roundsIn(const raft::BranchHistory& history, 
     return rounds;
 }
 
-/// Names the term unless that is 0.
+/// The term is given for a round that follows a failed one, and 0 otherwise.
 static raft::Text textOfRound(const raft::BranchHistory& history, const Round& round, raft::Term term) {
     const raft::EventRecord first = history.record(round.first);
     if (history.stateAfter(round.first + 1).server(first.server).role != raft::Role::candidate)
@@ -139,8 +139,9 @@ static raft::Text textOfRound(const raft::BranchHistory& history, const Round& r
     const std::vector<std::string> words{raft::story::serverNames(round.candidates, history.stateAfter(round.last + 1)),
                                          raft::number(term)};
     if (term > 0)
-        return raft::story::counted(round.candidates.size(), raft::story::kAsksForVotes,
-                                    QT_TRANSLATE_NOOP("text", "%1 compete for votes in term %2."), words);
+        return raft::story::counted(round.candidates.size(),
+                                    QT_TRANSLATE_NOOP("text", "Nobody has won yet, and %1 asks for votes in term %2."),
+                                    QT_TRANSLATE_NOOP("text", "Nobody has won yet, and %1 compete in term %2."), words);
     const bool isEarly = history.actionAt(round.first) &&
                          history.stateAfter(round.first).timing().electionTimers == raft::TimerMode::automatic;
     return raft::story::counted(round.candidates.size(),
@@ -217,7 +218,7 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     else
         addRepair(timeline, from, last, words, texts);
     if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});
-        stepDown && *stepDown >= from && !step.parts.stepDown.empty()) {
+        stepDown && *stepDown >= from && !step.parts.stepDown.empty() && (outcome.marks & raft::mark::kStepDown) == 0) {
         // What follows it is told by the rest of the step.
         std::erase_if(texts, [&](const LeadIn& each) { return each.events > *stepDown; });
         texts.push_back({*stepDown + 1, step.parts.stepDown});

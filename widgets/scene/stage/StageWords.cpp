@@ -86,7 +86,8 @@ public:
         const bool isAmbiguous = frame_.options.presentation && !facts_.sides.empty();
         if (const double height = frame_.options.committedRow && !isAmbiguous ? drawCommitted() : 0; height > 0)
             y = kept + kCorner + height + 7;
-        drawHint(drawDefects(y));
+        belowWords_ = drawDefects(y);
+        drawHint(belowWords_);
         if (const raft::Request* request = requestToShow(frame_))
             drawRequest(*request);
         // It needs a corner, while the words of a side can stand anywhere on it.
@@ -117,7 +118,7 @@ private:
         // At the left, it lines up with the other words if there is room.
         const double left = std::max(area.x, kFromEdge);
         for (const Point corner : {far, Point{left, far.y}, Point{area.x, far.y}, Point{far.x, area.y},
-                                   Point{left, below}, Point{area.x, below}}) {
+                                   Point{left, below}, Point{area.x, below}, Point{left, belowWords_ + 4}}) {
             const Rect place{corner.x, corner.y, size.width, size.height};
             if (layout_.isClear(place, 2) && isUntaken(place) && !isOnWay(place) && !isAmongMessages(place))
                 return place;
@@ -577,6 +578,8 @@ private:
     Sketch sketch_{canvas_.theme, canvas_.measure};
     /// Places that later texts must leave free.
     std::vector<Rect> taken_;
+    /// Where the words in the upper left corner end.
+    double belowWords_ = 0;
 };
 
 } // namespace
