@@ -31029,7 +31029,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>It tells %1 to start an election at once.</source>
-        <translation>%1 soll sofort um Stimmen bitten, ohne Timeout.</translation>
+        <translation>Er fordert %1 auf, sofort eine Wahl zu beginnen.</translation>
     </message>
     <message>
         <source>This read went through the log.</source>

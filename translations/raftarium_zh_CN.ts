@@ -30997,7 +30997,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>It tells %1 to start an election at once.</source>
-        <translation>%1 应立即请求投票，不必等待超时。</translation>
+        <translation>它让 %1 立即发起选举。</translation>
     </message>
     <message>
         <source>This read went through the log.</source>

@@ -301,6 +301,19 @@ static Text titleOfMembers(const Search& run, const std::vector<Action>& actions
     return {};
 }
 
+/// Empty if no election has an unusual cause or course.
+static Text titleOfOddElection(const Search& run) {
+    if (run.mentions(story::kWasCandidate) && !run.has(StoryKind::noMajority) && !run.has(StoryKind::lost))
+        return QT_TRANSLATE_NOOP("text", "A candidate crashes during its election");
+    if (run.mentions(story::kHeartbeatsTooRare) && run.has(StoryKind::stepsDown))
+        return QT_TRANSLATE_NOOP("text", "Heartbeats must come sooner than election timeouts");
+    if (run.mentions(story::kAbsentVoteCounts))
+        return QT_TRANSLATE_NOOP("text", "A vote counts even after its server has crashed");
+    if (run.mentions(story::kFirstByClock))
+        return QT_TRANSLATE_NOOP("text", "A server with a fast clock times out first");
+    return {};
+}
+
 /// The rarer a thing is, the more likely the run was made for it. Empty if it has nothing rare.
 static Text titleOfRareThings(const Search& run, const std::vector<Action>& actions) {
     if (run.says(story::kLosesDisk))
@@ -346,14 +359,8 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
                    ? QT_TRANSLATE_NOOP("text",
                                        "CheckQuorum and PreVote: a cut-off leader steps down, and returns quietly")
                    : QT_TRANSLATE_NOOP("text", "CheckQuorum: a leader without a majority steps down");
-    if (run.mentions(story::kWasCandidate) && !run.has(StoryKind::noMajority) && !run.has(StoryKind::lost))
-        return QT_TRANSLATE_NOOP("text", "A candidate crashes during its election");
-    if (run.mentions(story::kHeartbeatsTooRare) && run.has(StoryKind::stepsDown))
-        return QT_TRANSLATE_NOOP("text", "Heartbeats must come sooner than election timeouts");
-    if (run.mentions(story::kAbsentVoteCounts))
-        return QT_TRANSLATE_NOOP("text", "A vote counts even after its server has crashed");
-    if (run.mentions(story::kFirstByClock))
-        return QT_TRANSLATE_NOOP("text", "A server with a fast clock times out first");
+    if (Text title = titleOfOddElection(run); !title.empty())
+        return title;
     const auto repeats = [](const StoryStep& each) { return story::says(each.text, story::kAppendsDuplicate); };
     if (const auto retry = std::find_if(run.steps.begin(), run.steps.end(), repeats);
         std::any_of(run.steps.begin(), retry, leavesOpen) && run.follows(retry, StoryKind::committed))
