@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/lecture/WhatIf.h"
 
-#include "raftcore/story/Folding.h"
 #include "raftcore/story/StoryBook.h"
+#include "raftcore/story/folding/Folding.h"
 
 #include <algorithm>
 

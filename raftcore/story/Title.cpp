@@ -3,11 +3,11 @@
 
 #include "raftcore/explain/Majorities.h"
 #include "raftcore/simulation/actions/Actions.h"
-#include "raftcore/story/FoldedActions.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Settings.h"
-#include "raftcore/story/StepTexts.h"
+#include "raftcore/story/folding/FoldedActions.h"
+#include "raftcore/story/folding/StepTexts.h"
 
 #include <algorithm>
 #include <array>

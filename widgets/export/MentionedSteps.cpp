@@ -3,8 +3,8 @@
 
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
-#include "raftcore/story/Shortening.h"
-#include "raftcore/story/StepTexts.h"
+#include "raftcore/story/folding/Shortening.h"
+#include "raftcore/story/folding/StepTexts.h"
 #include "widgets/text/Catalogue.h"
 
 #include <algorithm>

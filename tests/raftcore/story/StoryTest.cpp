@@ -2,9 +2,9 @@
 #include "raftcore/explain/Questions.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
-#include "raftcore/story/Folding.h"
-#include "raftcore/story/Shortening.h"
 #include "raftcore/story/StoryBook.h"
+#include "raftcore/story/folding/Folding.h"
+#include "raftcore/story/folding/Shortening.h"
 #include "tests/Places.h"
 #include "tests/raftcore/explain/PlayedScenario.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/actions/ClientActions.h"
-#include "raftcore/story/Folding.h"
 #include "raftcore/story/Narrator.h"
-#include "raftcore/story/Shortening.h"
 #include "raftcore/story/StoryBook.h"
+#include "raftcore/story/folding/Folding.h"
+#include "raftcore/story/folding/Shortening.h"
 #include "tests/Sizes.h"
 #include "tests/raftcore/explain/Claims.h"
 #include "tests/support/runs/RandomRun.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/story/Folding.h"
 #include "raftcore/story/Standing.h"
-#include "raftcore/story/StepTexts.h"
+#include "raftcore/story/folding/Folding.h"
+#include "raftcore/story/folding/StepTexts.h"
 #include "raftcore/values/Typesetting.h"
 #include "widgets/scene/frame/Narration.h"
 #include "widgets/scene/sheet/VideoBeats.h"

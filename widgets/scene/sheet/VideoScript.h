@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/story/StepTexts.h"
+#include "raftcore/story/folding/StepTexts.h"
 #include "widgets/scene/frame/EventBook.h"
 #include "widgets/scene/frame/Pace.h"
 #include "widgets/scene/sheet/SheetMaker.h"

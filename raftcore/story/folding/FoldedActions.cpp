@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/story/FoldedActions.h"
+#include "raftcore/story/folding/FoldedActions.h"
 
 #include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/Names.h"

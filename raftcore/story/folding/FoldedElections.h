@@ -2,8 +2,8 @@
 #pragma once
 
 #include "raftcore/simulation/Cluster.h"
-#include "raftcore/story/Folding.h"
-#include "raftcore/story/StepRuns.h"
+#include "raftcore/story/folding/Folding.h"
+#include "raftcore/story/folding/StepRuns.h"
 
 // The passes that fold the steps of elections.
 

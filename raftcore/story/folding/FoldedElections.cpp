@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/story/FoldedElections.h"
+#include "raftcore/story/folding/FoldedElections.h"
 
 #include "raftcore/story/Names.h"
-#include "raftcore/story/StepTexts.h"
+#include "raftcore/story/folding/StepTexts.h"
 
 #include <algorithm>
 #include <array>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/story/Shortening.h"
+#include "raftcore/story/folding/Shortening.h"
 
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
-#include "raftcore/story/StepRuns.h"
-#include "raftcore/story/StepTexts.h"
+#include "raftcore/story/folding/StepRuns.h"
+#include "raftcore/story/folding/StepTexts.h"
 
 #include <algorithm>
 #include <map>

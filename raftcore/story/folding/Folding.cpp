@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/story/Folding.h"
+#include "raftcore/story/folding/Folding.h"
 
 #include "raftcore/story/ActionSteps.h"
-#include "raftcore/story/FoldedActions.h"
-#include "raftcore/story/FoldedElections.h"
 #include "raftcore/story/Followers.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
-#include "raftcore/story/Shortening.h"
 #include "raftcore/story/Standing.h"
-#include "raftcore/story/StepTexts.h"
+#include "raftcore/story/folding/FoldedActions.h"
+#include "raftcore/story/folding/FoldedElections.h"
+#include "raftcore/story/folding/Shortening.h"
+#include "raftcore/story/folding/StepTexts.h"
 
 #include <algorithm>
 #include <set>

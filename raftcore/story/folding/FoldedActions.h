@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/story/Folding.h"
-#include "raftcore/story/StepRuns.h"
+#include "raftcore/story/folding/Folding.h"
+#include "raftcore/story/folding/StepRuns.h"
 
 // The passes that fold the steps in which somebody acts.
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/story/StepRuns.h"
+#include "raftcore/story/folding/StepRuns.h"
 
-#include "raftcore/story/StepTexts.h"
+#include "raftcore/story/folding/StepTexts.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/story/StepTexts.h"
+#include "raftcore/story/folding/StepTexts.h"
 
 #include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/Members.h"

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/scene/panels/LegendSamples.h"
+
+#include <set>
+
+// The legend below a figure has only the marks that the figure uses.
+
+namespace scene {
+
+namespace {
+
+/// Below a figure, a sample has only a few words beside it. "%1" is the number of its example.
+struct FigureItem {
+    Samples::Sample sample;
+    const char* words;
+    double width = 38;
+};
+
+constexpr double kEntrySample = 50;
+
+const std::vector<FigureItem> kFigureSamples{
+    {&Samples::leader, QT_TRANSLATE_NOOP("text", "leader")},
+    {&Samples::follower, QT_TRANSLATE_NOOP("text", "follower with timer")},
+    {&Samples::manualTimer, QT_TRANSLATE_NOOP("text", "timer that is run by hand")},
+    {&Samples::candidate, QT_TRANSLATE_NOOP("text", "candidate")},
+    {&Samples::preCandidate, QT_TRANSLATE_NOOP("text", "pre-candidate")},
+    {&Samples::stopped, QT_TRANSLATE_NOOP("text", "stopped")},
+    {&Samples::paused, QT_TRANSLATE_NOOP("text", "paused"), 24},
+    {&Samples::learner, QT_TRANSLATE_NOOP("text", "learner: no vote, and no timer")},
+    {&Samples::removed, QT_TRANSLATE_NOOP("text", "not a member"), 24},
+    {&Samples::witness, QT_TRANSLATE_NOOP("text", "involved in the broken property"), 24},
+    {Badge{BadgeKind::clock, {}}, QT_TRANSLATE_NOOP("text", "speed of the clock")},
+    {Badge{BadgeKind::slowDisk, {}}, QT_TRANSLATE_NOOP("text", "slow disk")},
+    {Badge{BadgeKind::fullDisk, {}}, QT_TRANSLATE_NOOP("text", "full disk")},
+    {Badge{BadgeKind::blocked, {}}, QT_TRANSLATE_NOOP("text", "blocked messages")},
+    {Badge{BadgeKind::priority, {}}, QT_TRANSLATE_NOOP("text", "priority in elections")},
+    {Badge{BadgeKind::keys, {}}, QT_TRANSLATE_NOOP("text", "the value that this server has applied")},
+    {EntryState::uncommitted, QT_TRANSLATE_NOOP("text", "not committed"), kEntrySample},
+    {EntryState::committed, QT_TRANSLATE_NOOP("text", "committed, server unaware"), kEntrySample},
+    {EntryState::known, QT_TRANSLATE_NOOP("text", "committed"), kEntrySample},
+    {EntryState::applied, QT_TRANSLATE_NOOP("text", "committed and applied"), kEntrySample},
+    {EntryState::lost, QT_TRANSLATE_NOOP("text", "an entry of term %1 stood here before"), 66},
+    {&Samples::snapshot, QT_TRANSLATE_NOOP("text", "snapshot up to index %1"), 74},
+    {&Samples::configuration, QT_TRANSLATE_NOOP("text", "configuration: who votes"), kEntrySample},
+    {&Samples::progress, "nextIndex, matchIndex"},
+    {MessageShape::requestVote, QT_TRANSLATE_NOOP("text", "request for a vote")},
+    {MessageShape::preVote, QT_TRANSLATE_NOOP("text", "“Would you vote for me?”")},
+    {MessageShape::timeoutNow, QT_TRANSLATE_NOOP("text", "“Begin an election now”")},
+    {MessageShape::readIndex, QT_TRANSLATE_NOOP("text", "“How far is the log committed?”")},
+    {MessageShape::client, QT_TRANSLATE_NOOP("text", "client's request")},
+    {&Samples::vote, QT_TRANSLATE_NOOP("text", "vote granted")},
+    {&Samples::deniedVote, QT_TRANSLATE_NOOP("text", "vote denied")},
+    {MessageShape::heartbeat, QT_TRANSLATE_NOOP("text", "heartbeat")},
+    {MessageShape::appendEntries, QT_TRANSLATE_NOOP("text", "new entries"), 60},
+    {MessageShape::granted, QT_TRANSLATE_NOOP("text", "entries accepted")},
+    {MessageShape::denied, QT_TRANSLATE_NOOP("text", "refusal")},
+    {MessageShape::installSnapshot, QT_TRANSLATE_NOOP("text", "message with a snapshot"), 48},
+    {&Samples::lostMessage, QT_TRANSLATE_NOOP("text", "lost message"), 24},
+    {&Samples::partition, QT_TRANSLATE_NOOP("text", "partition"), kEntrySample},
+    {&Samples::cutLink, QT_TRANSLATE_NOOP("text", "cut link"), 60},
+    {&Samples::oneWayCut, QT_TRANSLATE_NOOP("text", "cut in this direction")}};
+
+} // namespace
+
+/// The samples that explain what is drawn for a thing.
+static std::vector<Samples::Sample> samplesFor(const Id& id, const Frame& frame, const StageFacts& facts,
+                                               bool hasSmallDiscs) {
+    std::vector<Samples::Sample> samples;
+    const auto addIf = [&samples](bool isUsed, const Samples::Sample& sample) {
+        if (isUsed)
+            samples.push_back(sample);
+    };
+    addIf(id.subject == Subject::lostEntry, EntryState::lost);
+    addIf(id.subject == Subject::snapshot, &Samples::snapshot);
+    addIf(id.subject == Subject::nextIndex || id.subject == Subject::matchIndex, &Samples::progress);
+    addIf(id.subject == Subject::loss, &Samples::lostMessage);
+    addIf(id.subject == Subject::side, &Samples::partition);
+    addIf(id.subject == Subject::violation, &Samples::witness);
+    for (const LinkFact& link : facts.links)
+        addIf(id == linkId(link.low, link.high) && (link.up.cut || link.down.cut) &&
+                  facts.sideOf(link.low) == facts.sideOf(link.high),
+              link.up.cut && link.down.cut ? &Samples::cutLink : &Samples::oneWayCut);
+    for (const MessageFact& message : facts.messages) {
+        const Samples::Draw vote = message.shape == MessageShape::denied ? &Samples::deniedVote : &Samples::vote;
+        addIf(id == messageId(message.id), message.isVote ? Samples::Sample(vote) : message.shape);
+    }
+    const ServerFact* server = facts.find(id.server);
+    if (!server)
+        return samples;
+    addIf(id.subject == Subject::server && server->timer == TimerKind::manual, &Samples::manualTimer);
+    addIf(id == timerId(server->id) && server->timer == TimerKind::running, &Samples::follower);
+    if (id.subject == Subject::server && hasSmallDiscs) {
+        addIf(server->health == Health::stopped, &Samples::stopped);
+        addIf(server->health == Health::paused, &Samples::paused);
+        addIf(server->membership == Membership::learner, &Samples::learner);
+        addIf(server->membership == Membership::removed, &Samples::removed);
+        addIf(server->role == RoleFact::leader, &Samples::leader);
+        addIf(server->role == RoleFact::candidate, &Samples::candidate);
+        addIf(server->role == RoleFact::preCandidate, &Samples::preCandidate);
+    }
+    for (const Badge& badge : badgesOf(*server, Words()))
+        addIf(id.subject == Subject::condition, badge);
+    const raft::ServerState& state = frame.cluster.server(id.server);
+    if (id.subject == Subject::entry && state.persistent.log.has(id.number)) {
+        samples.emplace_back(shownState(entryState(state, frame.cluster.committed(), id.number), frame.options));
+        addIf(state.persistent.log.at(id.number).configuration() != nullptr, &Samples::configuration);
+    }
+    return samples;
+}
+
+static LegendExample exampleOf(const Id& id, const raft::Cluster& cluster, const StageFacts& facts) {
+    for (const MessageFact& message : facts.messages) {
+        if (id == messageId(message.id))
+            return {message.term, {}, message.entries};
+    }
+    const ServerFact* server = facts.find(id.server);
+    if (!server)
+        return {};
+    if (id.subject == Subject::snapshot)
+        return {server->snapshotTerm, {}, {}, server->snapshotIndex};
+    LegendExample example{server->term, {}};
+    const raft::Log& log = cluster.server(id.server).persistent.log;
+    if ((id.subject == Subject::entry || id.subject == Subject::lostEntry) && log.has(id.number))
+        example = {log.at(id.number).term, shortCommand(log.at(id.number))};
+    for (const LostFact& lost : facts.lost) {
+        if (lost.server == id.server && lost.lost.entry.index == id.number)
+            example.number = lost.lost.entry.term;
+    }
+    return example;
+}
+
+LegendMarks marksIn(const Picture& picture, const Frame& frame) {
+    const raft::Cluster& cluster = frame.cluster;
+    const StageFacts facts = factsOf(frame);
+    std::set<Id> things;
+    std::map<Id, std::string> tags;
+    std::size_t serverTexts = 0;
+    for (const Layer& layer : picture.layers) {
+        for (const Primitive& each : layer.primitives) {
+            // In rows, these two are mostly words, which need no legend.
+            const bool isProgress = each.id.subject == Subject::nextIndex || each.id.subject == Subject::matchIndex;
+            if (!isProgress || !std::holds_alternative<Text>(each.shape))
+                things.insert(each.id);
+            if (const auto* text = std::get_if<Text>(&each.shape); text && each.id.subject == Subject::lostEntry)
+                tags[each.id] = text->text;
+            serverTexts += each.id.subject == Subject::server && std::holds_alternative<Text>(each.shape) ? 1 : 0;
+        }
+    }
+    const auto isAlike = []<class One, class Other>(const One& one, const Other& other) {
+        if constexpr (!std::is_same_v<One, Other>)
+            return false;
+        else if constexpr (std::is_same_v<One, Badge>)
+            return one.kind == other.kind;
+        else
+            return one == other;
+    };
+    // A small disc has only a name and a term. A large one names its role, and a dot does not look like the samples.
+    const bool hasSmallDiscs = serverTexts > facts.servers.size() && serverTexts <= 2 * facts.servers.size();
+    LegendMarks marks;
+    for (const Id& id : things) {
+        for (const Samples::Sample& sample : samplesFor(id, frame, facts, hasSmallDiscs)) {
+            for (std::size_t item = 0; item < kFigureSamples.size(); ++item) {
+                if (std::visit(isAlike, kFigureSamples[item].sample, sample) &&
+                    marks.try_emplace(item, exampleOf(id, cluster, facts)).second)
+                    marks[item].tag = tags[id];
+            }
+        }
+    }
+    return marks;
+}
+
+Picture legendOf(const LegendMarks& marks, const Canvas& canvas) {
+    constexpr double kLine = 48;
+    constexpr double kEdge = 10;
+    constexpr double kBesideSample = 8;
+    constexpr double kBetweenItems = 22;
+    const Font font{13, Weight::regular};
+    Sketch sketch(canvas.theme, canvas.measure);
+    Samples samples(sketch, canvas.words, 1, true);
+    sketch.line({kEdge, 1}, {canvas.size.width - kEdge, 1}, {canvas.theme.line, 1, {}});
+    Point next{kEdge, 6};
+    const LegendExample* entry = nullptr;
+    for (const auto& [position, example] : marks) {
+        const FigureItem& item = kFigureSamples[position];
+        const std::string words = canvas.words.say({item.words, {raft::number(example.number)}});
+        const double indent = item.width + kBesideSample;
+        const double width = indent + canvas.measure.width(words, font);
+        if (next.x > kEdge && next.x + width > canvas.size.width - kEdge)
+            next = {kEdge, next.y + kLine};
+        // The states of an entry are told apart by their fill, so their samples have one colour. A command would
+        // claim that this very entry gets into each state.
+        const auto* state = std::get_if<EntryState>(&item.sample);
+        const bool isState = state && *state != EntryState::lost;
+        entry = isState && !entry ? &example : entry;
+        samples.take(isState ? LegendExample{entry->term, {}} : example);
+        samples.draw({next.x, next.y, item.width, kLine}, item.sample);
+        const auto lines = wrapped(canvas.measure, words, font, canvas.size.width - kEdge - next.x - indent + 1, 3);
+        sketch.lines({next.x + indent, next.y + kLine / 2 - 7.5 * static_cast<double>(lines.size())}, lines, font,
+                     canvas.theme.ink, 15, 12);
+        next.x += width + kBetweenItems;
+    }
+    const std::string note =
+        canvas.words.say(QT_TRANSLATE_NOOP("text", "Colours, and the numbers at servers and in entries, are terms."));
+    const double bottom =
+        sketch.lines({kEdge, next.y + kLine}, wrapped(canvas.measure, note, font, canvas.size.width - 2 * kEdge, 4),
+                     font, canvas.theme.ink, 17, 15);
+    const Size size{canvas.size.width, bottom + kEdge};
+    return {size, canvas.theme.stage, {std::move(sketch).layer(LayerKind::bodies, true)}, {}};
+}
+
+} // namespace scene
