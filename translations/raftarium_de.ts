@@ -29120,7 +29120,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 lässt das Lesen warten, bis ein Eintrag seines eigenen Terms committet ist.</translation>
     </message>
     <message>
-        <source>%1 deletes %2, because the leader&apos;s log has something else there.</source>
+        <source>%1 deletes %2, because the leader has another entry at that index.</source>
         <translation>%1 löscht %2, weil im Log des Leaders dort etwas anderes steht.</translation>
     </message>
     <message>
@@ -32271,6 +32271,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Nobody has won yet, and %1 compete in term %2.</source>
         <translation>Noch hat niemand gewonnen, und %1 konkurrieren in Term %2.</translation>
+    </message>
+    <message>
+        <source>%1 has a newer log and refuses its vote, but a majority is enough.</source>
+        <translation>%1 hat ein neueres Log und verweigert seine Stimme, aber eine Mehrheit genügt.</translation>
+    </message>
+    <message>
+        <source>%1 have newer logs and refuse their votes, but a majority is enough.</source>
+        <translation>%1 haben neuere Logs und verweigern ihre Stimmen, aber eine Mehrheit genügt.</translation>
+    </message>
+    <message>
+        <source>%1 appends them, but cannot commit them.</source>
+        <translation>%1 hängt sie an, kann sie aber nicht committen.</translation>
     </message>
 </context>
 </TS>

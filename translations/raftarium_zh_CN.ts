@@ -29088,7 +29088,7 @@ Click to go to the event that wrote it.</source>
         <translation>%1 让这次读取等待，直到本任期的一个条目提交。</translation>
     </message>
     <message>
-        <source>%1 deletes %2, because the leader&apos;s log has something else there.</source>
+        <source>%1 deletes %2, because the leader has another entry at that index.</source>
         <translation>%1 删除 %2，因为领导者的日志在该位置是别的内容。</translation>
     </message>
     <message>
@@ -32239,6 +32239,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Nobody has won yet, and %1 compete in term %2.</source>
         <translation>还没有人当选，%1 在任期 %2 竞选。</translation>
+    </message>
+    <message>
+        <source>%1 has a newer log and refuses its vote, but a majority is enough.</source>
+        <translation>%1 的日志更新，拒绝投票，但多数派已经足够。</translation>
+    </message>
+    <message>
+        <source>%1 have newer logs and refuse their votes, but a majority is enough.</source>
+        <translation>%1 的日志更新，拒绝投票，但多数派已经足够。</translation>
+    </message>
+    <message>
+        <source>%1 appends them, but cannot commit them.</source>
+        <translation>%1 追加了它们，但无法提交。</translation>
     </message>
 </context>
 </TS>

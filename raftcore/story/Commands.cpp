@@ -214,7 +214,7 @@ void Commands::noteDeletions(const Telling& telling, Index from) {
               [](const IndexedEntry& a, const IndexedEntry& b) { return a.index < b.index; });
     if (news.empty() || telling.cluster.justDeleted().first == 0)
         return;
-    Text text(QT_TRANSLATE_NOOP("text", "%1 deletes %2, because the leader's log has something else there."),
+    Text text(QT_TRANSLATE_NOOP("text", "%1 deletes %2, because the leader has another entry at that index."),
               {telling.name(), commandNames(news)});
     if (wasOnMajority && news.size() == 1 && telling.isSound)
         addSentences(text, kHeldByMajority);

@@ -427,6 +427,13 @@ void Elections::win(const Telling& telling, const Seen& before) {
                                 ? kFirstByClock
                                 : QT_TRANSLATE_NOOP("text", "The fast clock of %1 has shortened its timeout."),
                             {telling.name()}});
+    if (!before.ahead.empty() && !voters.empty())
+        addSentences(
+            text,
+            counted(before.ahead.size(),
+                    QT_TRANSLATE_NOOP("text", "%1 has a newer log and refuses its vote, but a majority is enough."),
+                    QT_TRANSLATE_NOOP("text", "%1 have newer logs and refuse their votes, but a majority is enough."),
+                    {serverNames(before.ahead, telling.cluster)}));
     const auto hasVotedAndCrashed = [&voters](const Host& host) { return host.stopped && voters.contains(host.id()); };
     if (std::any_of(telling.cluster.hosts().begin(), telling.cluster.hosts().end(), hasVotedAndCrashed))
         addSentences(text, kAbsentVoteCounts);

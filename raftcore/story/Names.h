@@ -158,6 +158,8 @@ inline constexpr const char* kSkipsTerms =
 inline constexpr const char* kHasMissed = QT_TRANSLATE_NOOP("text", "%1 has missed %2.");
 inline constexpr const char* kNobodyLeads = QT_TRANSLATE_NOOP("text", "The heartbeats stop, and nobody leads.");
 inline constexpr const char* kOnlyAppends = QT_TRANSLATE_NOOP("text", "%1 appends it, but cannot commit it.");
+inline constexpr const char* kOnlyAppendsSeveral =
+    QT_TRANSLATE_NOOP("text", "%1 appends them, but cannot commit them.");
 inline constexpr const char* kTriesAfterFailure =
     QT_TRANSLATE_NOOP("text", "Nobody has won term %3, and %1 asks for votes in term %2.");
 inline constexpr const char* kSplitBefore = QT_TRANSLATE_NOOP("text", "The votes of term %1 had split.");

@@ -431,15 +431,25 @@ static std::vector<Action> withoutShutdowns(std::vector<Action> actions, const s
     return actions;
 }
 
+/// Whether elections fail until the network heals.
+static bool waitsForHealing(const Search& run) {
+    const auto healing = run.saying(story::kHeals);
+    return run.first(StoryKind::noMajority) < healing && healing != run.steps.end() &&
+           story::says(healing->text, story::kCanElectAgain);
+}
+
 /// For a run whose faults have no common subject: what they have led to, or else their list.
 static Text titleOfOutcome(const Search& run, const std::vector<Action>& actions) {
     const auto refusal = std::find_if(run.saying(story::kCrashes), run.steps.end(), isRefusedForItsLog);
     // A server that comes back with an old log is refused in passing.
-    if (!run.says(story::kRestarts) && run.follows(refusal, StoryKind::leader) &&
+    const auto crashes = std::count_if(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Stop>));
+    if (crashes > 1 && !run.says(story::kRestarts) && run.follows(refusal, StoryKind::leader) &&
         isCommittedIn({run.steps.begin(), refusal}, refusal->commands.back()))
         return QT_TRANSLATE_NOOP("text", "Only a server with all committed entries can win");
     if (run.mentions(story::kStillActAsLeaders))
         return QT_TRANSLATE_NOOP("text", "Several servers can act as leader, but only the newest commits");
+    if (crashes == 1 && waitsForHealing(run))
+        return QT_TRANSLATE_NOOP("text", "No election without a majority");
     if (run.says(story::kSkipsTerms))
         return QT_TRANSLATE_NOOP("text", "A server that has missed elections jumps to the current term");
     return titleOfFaults(actions);
@@ -470,7 +480,8 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
     const bool hasFewFaults = std::count_if(actions.begin(), actions.end(), disturbs) <= 2;
     const bool comesBack =
         hasMixedFaults(actions) ? run.says(story::kHeals) && !run.says(story::kRestarts) : run.says(story::kRestarts);
-    if ((isAboutVotes || (comesBack && hasFewFaults)) && std::any_of(steps.begin(), steps.end(), isRefusedForItsLog))
+    if ((isAboutVotes || (comesBack && hasFewFaults && !waitsForHealing(run))) &&
+        std::any_of(steps.begin(), steps.end(), isRefusedForItsLog))
         return QT_TRANSLATE_NOOP("text", "A server with an old log is refused a vote");
     if (isAboutVotes && run.says(story::kVotesSplit))
         return QT_TRANSLATE_NOOP("text", "A split vote");
@@ -507,6 +518,10 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
         return QT_TRANSLATE_NOOP("text", "A short fault causes no election, but a long one does");
     if (nextLeader == steps.end())
         return titleOfOneTerm(run);
+    // The change of leader is only the way there.
+    if (const auto last = std::find_if(steps.rbegin(), steps.rend(), std::mem_fn(&StoryStep::isOutcome));
+        last->kind == StoryKind::stuck && last->text.source == story::kSent)
+        return QT_TRANSLATE_NOOP("text", "No commit without a majority");
     if (Text title = titleOfChange({leading, nextLeader}); !title.empty())
         return title;
     return titleOfOutcome(run, actions);

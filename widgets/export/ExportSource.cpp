@@ -204,7 +204,9 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
     if (settings_.endsOnOutcome && settings_.followsTicks && !settings_.to && isToldByStory)
         goOnToOutcome();
     removeUntickedCaptions();
-    proposedTitle_ = scene::proposedTitle(settings_.title, timeline_, to_, pictureWords());
+    proposedTitle_ =
+        scene::proposedTitle(settings_.title, timeline_, to_, pictureWords(),
+                             [this](raft::EventIndex event) { return tickAt(moment(event + 1)) == false; });
     if (settings_.preview) {
         const auto preview = find("--preview", settings_.preview, 0, progress);
         if (!preview)
@@ -306,6 +308,16 @@ void ExportSource::setSteps(ExportedSteps steps) {
     for (const ExportedStep& step : steps_)
         texts += step.isShown() ? step.text + "\n" : "";
     maker_.setStory(std::move(texts));
+}
+
+raft::EventIndex ExportSource::lastUntickedBefore(const raft::Moment& moment) const {
+    raft::EventIndex last = 0;
+    for (const ExportedStep& step : steps_) {
+        if (step.isProposed && !step.isShown() && step.isOfStory && step.moment.branch == moment.branch &&
+            step.moment.events < moment.events)
+            last = std::max(last, step.moment.events);
+    }
+    return last;
 }
 
 const ExportedStep* ExportSource::stepAt(const raft::Moment& moment) const {

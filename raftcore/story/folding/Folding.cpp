@@ -156,6 +156,8 @@ Steps withStuckCommandsAsOne(const Steps& steps) {
         for (Text& each : all.text.next) {
             if (each.source == kCopiesOnlyTo)
                 each.source = kCopiesSeveralOnlyTo;
+            else if (each.source == kOnlyAppends)
+                each.source = kOnlyAppendsSeveral;
         }
         return all;
     });

@@ -228,10 +228,10 @@ Text shortestTextOf(const StoryStep& step) {
 
 /// What is said in run after run, and what the picture shows anyway.
 static bool isCommonAside(const Text& aside) {
-    static constexpr std::array kCommon{kCannotCommit,        kHasMissed, kNobodyLeads,   kOnlyAppends, kCopiesOnlyTo,
-                                        kCopiesSeveralOnlyTo, kLacks,     kNotHeld,       kReachesOnly, kRaisesTerm,
-                                        kKeptOnDisk,          kStillOpen, kCanStillElect, kSameLogs,    kAsksForVotes,
-                                        kNeedsBothMajorities, kHasDeleted};
+    static constexpr std::array kCommon{
+        kCannotCommit,  kHasMissed, kNobodyLeads,  kOnlyAppends,         kCopiesOnlyTo, kCopiesSeveralOnlyTo,
+        kLacks,         kNotHeld,   kReachesOnly,  kRaisesTerm,          kKeptOnDisk,   kStillOpen,
+        kCanStillElect, kSameLogs,  kAsksForVotes, kNeedsBothMajorities, kHasDeleted,   kOnlyAppendsSeveral};
     return tellsMajorityKept(aside) || tellsMajorityBack(aside) || namesOldLeaders(aside) ||
            std::any_of(kCommon.begin(), kCommon.end(), [&aside](const char* each) { return aside.source == each; });
 }

@@ -172,7 +172,7 @@ TEST_F(Story, OfALogSaysNothingAboutWhatCannotHappen) {
 TEST_F(Story, NamesWhatAShippedScenarioIsAbout) {
     const std::vector<std::pair<const char*, const char*>> subjects{
         {"figure-8", "3 of 5 servers hold x=2, but it is from an earlier term."},
-        {"figure-8-d", "deletes x=2, because the leader's log has something else there. A majority held it"},
+        {"figure-8-d", "deletes x=2, because the leader has another entry at that index. A majority held it"},
         {"figure-8-e", "S5 gets no vote from S2 and S3"},
         {"stale-read", "A client reads x=old from S1. That is out of date"},
         {"read-index", "S1 cannot answer, because no majority confirms that it still leads."},

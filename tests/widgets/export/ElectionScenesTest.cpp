@@ -502,4 +502,14 @@ TEST_F(ElectionScenes, TheVoteOfACrashedServerCountsButIsNoMajority) {
     }
 }
 
+TEST_F(ElectionScenes, ARefusalThatDoesNotStopAVictoryIsTold) {
+    act(R"({"event": 36, "time": 335089, "do": "partition", "groups": [[2, 3]]},
+           {"event": 37, "time": 335089, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 54, "time": 411654, "do": "stop", "server": 3}, {"event": 55, "time": 411654, "do": "healAll"},
+           {"event": 81, "time": 678527, "do": "submit", "server": "leader", "command": "set x 2"})",
+        97, 5);
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "S2 has a newer log and refuses its vote")) << raft::listOf(told, "\n");
+}
+
 } // namespace raftarium

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/history/scenario/Recording.h"
 #include "tests/widgets/export/ActedScenes.h"
+#include "widgets/export/Slideshow.h"
 
 // Scenes that turn on who counts for a majority: voters, learners, and the sides of a partition.
 
@@ -30,6 +31,11 @@ protected:
                {"event": 128, "time": 691775, "do": "submit", "server": "leader", "command": "set x 1"},
                {"event": 186, "time": 832484, "do": "healAll"})",
             216, 5);
+    }
+    void actLossOfZone() {
+        act(R"({"at": 400, "do": "stop", "server": 3}, {"do": "stop", "server": 4}, )" + write(900, "x=1") +
+                R"(, {"at": 1000, "do": "stop", "server": 5}, )" + write(1010, "x=2"),
+            190, 5);
     }
     void actThreeSides() {
         act(R"({"at": 497, "do": "partition", "groups": [[1, 2]]}, {"do": "partition", "groups": [[1, 2], [3], [4, 5]]},
@@ -107,6 +113,40 @@ TEST_F(MemberScenes, TwoLeadersAreSaidToStepDownOnlyWhenBothHave) {
     for (const std::string& text :
          textsWhile([](const raft::Cluster& then) { return then.server(4).role == raft::Role::leader; }))
         EXPECT_FALSE(has({text}, "step down")) << text;
+}
+
+TEST_F(MemberScenes, ARefusalAfterAHealingDoesNotTakeTheTitle) {
+    act(R"({"event": 21, "time": 244083, "do": "partition", "groups": [[1, 2, 3], [4, 5]]},
+           {"event": 22, "time": 244083, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 50, "time": 356081, "do": "stop", "server": 3}, {"event": 93, "time": 1020508, "do": "healAll"})",
+        139, 5);
+    EXPECT_EQ(source_->title(), "No election without a majority");
+}
+
+TEST_F(MemberScenes, ATitleDoesNotNameAStepThatIsUnticked) {
+    actTwoChangesAtOnce();
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), stepWith("refuses the change").moment, false);
+    open(raft::withStory(run_, choice));
+    EXPECT_EQ(source_->title(), "A voter becomes a learner, and no longer counts");
+}
+
+TEST_F(MemberScenes, AStallAtTheEndMattersMoreThanTheElectionBeforeIt) {
+    actLossOfZone();
+    EXPECT_EQ(source_->title(), "No commit without a majority");
+}
+
+TEST_F(MemberScenes, AClipDoesNotPlayAStepThatIsUnticked) {
+    actLossOfZone();
+    const raft::Moment victory = stepWith("wins term 2").moment;
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), victory, false);
+    Slideshow show(settings_, {960, 540});
+    ASSERT_TRUE(show.add(raft::withStory(run_, choice), false, always));
+    const auto next =
+        std::ranges::find_if(show.slides(), [&](const Slide& each) { return each.moment.events > victory.events; });
+    ASSERT_NE(next, show.slides().end());
+    EXPECT_EQ(next->from, victory.events);
 }
 
 } // namespace raftarium

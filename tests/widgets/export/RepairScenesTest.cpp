@@ -184,4 +184,12 @@ TEST_F(RepairScenes, AShortVideoKeepsASentenceThatFewRunsHave) {
     EXPECT_TRUE(has(textsOfGif(), "keeps x=1, since the leader has nothing else")) << raft::listOf(textsOfGif(), "\n");
 }
 
+TEST_F(RepairScenes, SeveralStuckCommandsAreInThePlural) {
+    act(R"({"at": 372, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, )" + write(372, "x=1") + "," +
+            write(372, "x=2"),
+        40);
+    EXPECT_TRUE(has(texts(), "x=1 and x=2 to S3. S3 appends them, but cannot commit them."))
+        << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium

@@ -54,7 +54,7 @@ raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, raft::Bra
 }
 
 std::string proposedTitle(const std::string& fileName, const raft::Timeline& timeline, raft::EventIndex events,
-                          const Words& words) {
+                          const Words& words, const std::function<bool(raft::EventIndex)>& isUnticked) {
     // "Week 3" is meant as a title, but "B-even-split" is only a file's name.
     const auto isOfTitle = [](char each) { return each == ' ' || static_cast<unsigned char>(each) > 0x7F; };
     if (std::any_of(fileName.begin(), fileName.end(), isOfTitle))
@@ -72,8 +72,12 @@ std::string proposedTitle(const std::string& fileName, const raft::Timeline& tim
             if (placed.event < events)
                 actions.push_back(placed.action);
         }
-        if (const raft::Text title = raft::titleOf(raft::storyOf(timeline, timeline.branch(), 0, events), actions);
-            !title.empty())
+        std::vector<raft::StoryStep> story = raft::storyOf(timeline, timeline.branch(), 0, events);
+        // An export still shows what an action or an election has left behind.
+        std::erase_if(story, [&isUnticked](const raft::StoryStep& each) {
+            return isUnticked && each.isOutcome() && each.kind != raft::StoryKind::leader && isUnticked(each.event);
+        });
+        if (const raft::Text title = raft::titleOf(std::move(story), actions); !title.empty())
             return words.say(title);
     }
     if (has(raft::mark::kCut))

@@ -13,6 +13,7 @@ namespace scene {
 
 /// How many events before a step are searched for a repair.
 static constexpr raft::EventIndex kFarthest = 100;
+static constexpr const char* kEntriesFollow = QT_TRANSLATE_NOOP("text", "The entries follow.");
 
 std::optional<raft::EventIndex> firstMarked(const raft::BranchHistory& history, raft::EventIndex from,
                                             raft::EventIndex end, std::uint16_t mark) {
@@ -45,9 +46,8 @@ static void addCatchingUp(const raft::Timeline& timeline, raft::EventIndex from,
         const raft::Text text(QT_TRANSLATE_NOOP("text", "%1 gets the missing entries in order."),
                               {cursor.cluster().nameOf(follower)});
         // Without its messages, the entries would come from nowhere.
-        const raft::Text brief(QT_TRANSLATE_NOOP("text", "The entries follow."));
         return texts.push_back(
-            {.events = event + 1, .text = words.say(text), .isAside = true, .brief = words.say(brief)});
+            {.events = event + 1, .text = words.say(text), .isAside = true, .brief = words.say(kEntriesFollow)});
     }
 }
 
@@ -80,7 +80,7 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
     // Without the repair, a heartbeat would seem to bring or replace entries. An empty log is not broken.
     const raft::Cluster then = timeline.history().stateAfter(*first);
-    const bool isEmpty = then.server(*refusing.begin()).persistent.log.lastIndex() == 0;
+    const bool isEmpty = refusing.size() == 1 && then.server(*refusing.begin()).persistent.log.lastIndex() == 0;
     const std::string brief =
         words.say(raft::story::counted(refusing.size(),
                                        isEmpty ? QT_TRANSLATE_NOOP("text", "%2 finds that the log of %1 is empty.")
@@ -97,7 +97,7 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
             {.events = *match + 1,
              .text = words.say(QT_TRANSLATE_NOOP("text", "Now there is a match, and the missing entries follow.")),
              .isAside = true,
-             .brief = brief});
+             .brief = isEmpty ? words.say(kEntriesFollow) : brief});
 }
 
 namespace {

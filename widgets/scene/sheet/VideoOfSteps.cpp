@@ -69,8 +69,8 @@ int roundOf(Cut cut, const ScriptStep& step) {
     case Cut::explanation:
         return parts.hasRareAside ? 4 : parts.isRoutine ? 2 : 3;
     case Cut::way:
-        // A command's way to its commit looks the same each time.
-        return parts.sending.empty() ? 6 : parts.isRoutine ? 3 : 4;
+        // A command's way to its commit looks the same each time, but the author has sent it.
+        return parts.sending.empty() ? 6 : 4;
     case Cut::step:
         break;
     }
@@ -292,9 +292,11 @@ private:
         // The video cuts to its next text, rather than go on without one.
         for (std::size_t i = 0; i + 1 < beats_.size(); ++i) {
             Beat& beat = beats_[i];
-            beat.way = {history_, played, beat.events, std::min(beat.until, beats_[i + 1].events - 1) + 1,
+            // The event of the next text appears together with that text.
+            const raft::EventIndex last = std::min(beat.until, beats_[i + 1].events - 1);
+            beat.way = {history_, played, beat.events, last + 1,
                         showsTimers_ ? VideoWay::Timers::watched : VideoWay::Timers::seen};
-            beat.way.stopAt(beat.until);
+            beat.way.stopAt(std::max(beat.events, last));
         }
     }
 
