@@ -29121,7 +29121,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>%1 deletes %2, because the leader has another entry at that index.</source>
-        <translation>%1 löscht %2, weil im Log des Leaders dort etwas anderes steht.</translation>
+        <translation>%1 löscht %2, weil der Leader an diesem Index einen anderen Eintrag hat.</translation>
     </message>
     <message>
         <source>A majority held it, but it was not committed.</source>

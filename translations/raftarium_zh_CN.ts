@@ -29089,7 +29089,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 deletes %2, because the leader has another entry at that index.</source>
-        <translation>%1 删除 %2，因为领导者的日志在该位置是别的内容。</translation>
+        <translation>%1 删除 %2，因为领导者在该索引处是另一个条目。</translation>
     </message>
     <message>
         <source>A majority held it, but it was not committed.</source>

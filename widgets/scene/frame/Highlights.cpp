@@ -3,7 +3,7 @@
 
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/StoryBook.h"
-#include "raftcore/story/Title.h"
+#include "raftcore/story/folding/Title.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/StageFacts.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/story/Title.h"
+#include "raftcore/story/folding/Title.h"
 
 #include "raftcore/explain/Majorities.h"
 #include "raftcore/simulation/actions/Actions.h"
