@@ -31064,8 +31064,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 erfährt durch %3 von Term %2 und tritt zurück.</translation>
     </message>
     <message>
-        <source>Entry %1: both the old and the new voters.</source>
-        <translation>Eintrag %1: die alten und die neuen Wähler zugleich.</translation>
+        <source>Entry %1 is joint: it has the old and the new voters.</source>
+        <translation>Eintrag %1 („joint“) hat die alten und die neuen Wähler.</translation>
     </message>
     <message>
         <source>Entry %1: %2 without a vote.</source>
@@ -31112,8 +31112,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Follower fallen zurück und holen auf</translation>
     </message>
     <message>
-        <source>learner: no vote, and no timer</source>
-        <translation>Learner: keine Stimme und kein Timer</translation>
+        <source>learner, without a vote</source>
+        <translation>Learner, ohne Stimme</translation>
     </message>
     <message>
         <source>committed, server unaware</source>
@@ -31817,8 +31817,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Eine Änderung der Mitglieder kann bis zu ihrem Commit zurückgenommen werden</translation>
     </message>
     <message>
-        <source>The leader&apos;s log conflicts with %3, so %1 takes %2 instead.</source>
-        <translation>Das Log des Leaders steht im Konflikt mit %3, also übernimmt %1 stattdessen %2.</translation>
+        <source>The logs conflict, so %1 deletes %3 and takes %2 instead.</source>
+        <translation>Die Logs widersprechen sich, also löscht %1 %3 und übernimmt stattdessen %2.</translation>
     </message>
     <message>
         <source>%1 have reached term %2 by now, while %3 still leads term %4.</source>
@@ -31917,12 +31917,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Mit PreVote stört ein zurückkehrender Server den Leader nicht</translation>
     </message>
     <message>
-        <source>They have deleted the conflicting %1.</source>
-        <translation>Sie haben %1 wegen des Konflikts gelöscht.</translation>
+        <source>They have deleted %1 because of a conflict.</source>
+        <translation>Sie haben %1 wegen eines Konflikts gelöscht.</translation>
     </message>
     <message>
-        <source>%1 has deleted the conflicting %2.</source>
-        <translation>%1 hat %2 wegen des Konflikts gelöscht.</translation>
+        <source>%1 has deleted %2 because of a conflict.</source>
+        <translation>%1 hat %2 wegen eines Konflikts gelöscht.</translation>
     </message>
     <message>
         <source>%1 still votes for %2, but a stopped server counts no votes.</source>
@@ -32283,6 +32283,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 appends them, but cannot commit them.</source>
         <translation>%1 hängt sie an, kann sie aber nicht committen.</translation>
+    </message>
+    <message>
+        <source>%1 no longer counts %2 as a member.</source>
+        <translation>%1 zählt %2 nicht mehr als Mitglied.</translation>
     </message>
 </context>
 </TS>

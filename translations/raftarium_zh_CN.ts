@@ -31032,8 +31032,8 @@ Click to go to the event that wrote it.</source>
         <translation>%1 从 %3 得知任期 %2，于是退位。</translation>
     </message>
     <message>
-        <source>Entry %1: both the old and the new voters.</source>
-        <translation>条目 %1：新旧两组投票成员并存。</translation>
+        <source>Entry %1 is joint: it has the old and the new voters.</source>
+        <translation>条目 %1 是联合配置（joint）：包含旧的和新的投票成员。</translation>
     </message>
     <message>
         <source>Entry %1: %2 without a vote.</source>
@@ -31080,8 +31080,8 @@ Click to go to the event that wrote it.</source>
         <translation>多个跟随者落后，又追了上来</translation>
     </message>
     <message>
-        <source>learner: no vote, and no timer</source>
-        <translation>学习者：没有投票权，也没有计时器</translation>
+        <source>learner, without a vote</source>
+        <translation>学习者，没有投票权</translation>
     </message>
     <message>
         <source>committed, server unaware</source>
@@ -31785,8 +31785,8 @@ Click to go to the event that wrote it.</source>
         <translation>成员变更在提交之前可能被撤销</translation>
     </message>
     <message>
-        <source>The leader&apos;s log conflicts with %3, so %1 takes %2 instead.</source>
-        <translation>领导者的日志与 %3 冲突，所以 %1 改用 %2。</translation>
+        <source>The logs conflict, so %1 deletes %3 and takes %2 instead.</source>
+        <translation>日志冲突，所以 %1 删除 %3，改为接受 %2。</translation>
     </message>
     <message>
         <source>%1 have reached term %2 by now, while %3 still leads term %4.</source>
@@ -31885,12 +31885,12 @@ Click to go to the event that wrote it.</source>
         <translation>有了 PreVote，回归的服务器不会干扰领导者</translation>
     </message>
     <message>
-        <source>They have deleted the conflicting %1.</source>
-        <translation>它们删除了冲突的 %1。</translation>
+        <source>They have deleted %1 because of a conflict.</source>
+        <translation>它们因冲突删除了 %1。</translation>
     </message>
     <message>
-        <source>%1 has deleted the conflicting %2.</source>
-        <translation>%1 删除了冲突的 %2。</translation>
+        <source>%1 has deleted %2 because of a conflict.</source>
+        <translation>%1 因冲突删除了 %2。</translation>
     </message>
     <message>
         <source>%1 still votes for %2, but a stopped server counts no votes.</source>
@@ -32251,6 +32251,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 appends them, but cannot commit them.</source>
         <translation>%1 追加了它们，但无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 no longer counts %2 as a member.</source>
+        <translation>%1 不再把 %2 算作成员。</translation>
     </message>
 </context>
 </TS>

@@ -231,7 +231,8 @@ Diagnosis followerAnswer(const Cluster& cluster, const Host& host) {
     const std::string term = number(state.persistent.currentTerm);
     const bool hasLeader = state.leader != 0 && state.leader != host.id();
     if (hasLeader && cluster.timing().heartbeats == TimerMode::automatic &&
-        explaining::isHeardLeading(cluster, state.leader, state.persistent.currentTerm, host.id())) {
+        explaining::isHeardLeading(cluster, state.leader, state.persistent.currentTerm, host.id()) &&
+        cluster.server(state.leader).configuration.members().contains(host.id())) {
         return {{QT_TRANSLATE_NOOP("text", "%1 does not campaign: each message from %2, the leader of term %3, "
                                            "restarts its election timer. %4 ms of it are left."),
                  {name, cluster.nameOf(state.leader), term, left}},
@@ -248,6 +249,9 @@ Diagnosis followerAnswer(const Cluster& cluster, const Host& host) {
             ends.insert(host.id());
         explaining::addObstacles(cluster, state.leader, ends, MessageKind::appendEntries, text);
         const ServerState& other = cluster.server(state.leader);
+        if (!other.configuration.members().contains(host.id()))
+            text.next.push_back({QT_TRANSLATE_NOOP("text", "%1 no longer counts %2 as a member."),
+                                 {cluster.nameOf(state.leader), name}});
         if (!cluster.findHost(state.leader)->stopped &&
             (other.role != Role::leader || other.persistent.currentTerm != state.persistent.currentTerm))
             text.next.push_back(

@@ -313,8 +313,9 @@ void ExportSource::setSteps(ExportedSteps steps) {
 raft::EventIndex ExportSource::lastUntickedBefore(const raft::Moment& moment) const {
     raft::EventIndex last = 0;
     for (const ExportedStep& step : steps_) {
-        if (step.isProposed && !step.isShown() && step.isOfStory && step.moment.branch == moment.branch &&
-            step.moment.events < moment.events)
+        // The program itself leaves out a first election that only sets the scene.
+        const bool isLeftOut = !step.isShown() && (step.isProposed || (&step == steps_.data() && !step.isNamed));
+        if (isLeftOut && step.isOfStory && step.moment.branch == moment.branch && step.moment.events < moment.events)
             last = std::max(last, step.moment.events);
     }
     return last;

@@ -222,10 +222,10 @@ static void addConfigurations(const raft::Cluster& cluster, ExplainedEntries& ex
             if (!members)
                 continue;
             const scene::EntryFact fact = scene::entryFact(cluster, index, log.at(index), {});
-            const char* sentence = fact.isJoint
-                                       ? QT_TRANSLATE_NOOP("text", "Entry %1: both the old and the new voters.")
-                                   : fact.addsLearner ? QT_TRANSLATE_NOOP("text", "Entry %1: %2 without a vote.")
-                                                      : QT_TRANSLATE_NOOP("text", "Entry %1: the voters are %2.");
+            const char* sentence =
+                fact.isJoint       ? QT_TRANSLATE_NOOP("text", "Entry %1 is joint: it has the old and the new voters.")
+                : fact.addsLearner ? QT_TRANSLATE_NOOP("text", "Entry %1: %2 without a vote.")
+                                   : QT_TRANSLATE_NOOP("text", "Entry %1: the voters are %2.");
             explained[{index, fact.term}] = {
                 sentence,
                 {raft::number(index),

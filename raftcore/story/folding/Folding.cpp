@@ -213,7 +213,7 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     if (repaired.size() > 1)
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
     if (const std::string commands = deletedByAll(run); repaired.size() > 1 && lost.empty() && !commands.empty())
-        addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They have deleted the conflicting %1."), {commands}});
+        addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They have deleted %1 because of a conflict."), {commands}});
     if (repaired.size() > 1 && says(run.back().text, kWaitsForNewEntry))
         addSentences(all.text, run.back().text.next.back());
     if (lost.size() == 1)
@@ -431,7 +431,7 @@ Text replacementText(const Text& catchUp) {
                                    [](const Text& each) { return each.source == kHasDeleted; });
     if (catchUp.source != kHasCaughtUp || loss == catchUp.next.end())
         return firstSentenceOf(catchUp);
-    return {QT_TRANSLATE_NOOP("text", "The leader's log conflicts with %3, so %1 takes %2 instead."),
+    return {QT_TRANSLATE_NOOP("text", "The logs conflict, so %1 deletes %3 and takes %2 instead."),
             {catchUp.arguments[0], catchUp.arguments[1], loss->arguments.back()}};
 }
 

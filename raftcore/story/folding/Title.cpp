@@ -143,6 +143,11 @@ struct Search {
         return std::find_if(steps.begin(), steps.end(),
                             [sentence](const StoryStep& each) { return each.text.source == sentence; });
     }
+    /// Null if nothing has come of the run.
+    [[nodiscard]] const StoryStep* lastOutcome() const {
+        const auto last = std::find_if(steps.rbegin(), steps.rend(), std::mem_fn(&StoryStep::isOutcome));
+        return last == steps.rend() ? nullptr : &*last;
+    }
     [[nodiscard]] bool follows(Place from, StoryKind kind) const { return next(from, kind) != steps.end(); }
     [[nodiscard]] bool has(StoryKind kind) const { return follows(steps.begin(), kind); }
     [[nodiscard]] bool says(const char* sentence) const { return saying(sentence) != steps.end(); }
@@ -295,7 +300,8 @@ static Text titleOfMembers(const Search& run, const std::vector<Action>& actions
     if (run.has(StoryKind::configuration) || run.says(story::kIsToJoin))
         return faults > 1 ? QT_TRANSLATE_NOOP("text", "When faults meet a change of members")
                           : QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster");
-    if (run.says(story::kJoinsAsLearner) || run.says(story::kJoinAsLearners) ||
+    // A learner can also be added to show how a snapshot is sent.
+    if (((run.says(story::kJoinsAsLearner) || run.says(story::kJoinAsLearners)) && !run.has(StoryKind::snapshot)) ||
         ((run.has(StoryKind::stuck) || run.has(StoryKind::noMajority)) && run.mentions(story::kLearnerDoesNotCount)))
         return QT_TRANSLATE_NOOP("text", "A learner gets the log, but does not count");
     return {};
@@ -450,7 +456,7 @@ static Text titleOfOutcome(const Search& run, const std::vector<Action>& actions
         return QT_TRANSLATE_NOOP("text", "Several servers can act as leader, but only the newest commits");
     if (crashes == 1 && waitsForHealing(run))
         return QT_TRANSLATE_NOOP("text", "No election without a majority");
-    if (run.says(story::kSkipsTerms))
+    if (const StoryStep* last = run.lastOutcome(); last && last->text.source == story::kSkipsTerms)
         return QT_TRANSLATE_NOOP("text", "A server that has missed elections jumps to the current term");
     return titleOfFaults(actions);
 }
@@ -519,8 +525,8 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
     if (nextLeader == steps.end())
         return titleOfOneTerm(run);
     // The change of leader is only the way there.
-    if (const auto last = std::find_if(steps.rbegin(), steps.rend(), std::mem_fn(&StoryStep::isOutcome));
-        last->kind == StoryKind::stuck && last->text.source == story::kSent)
+    if (const StoryStep* last = run.lastOutcome();
+        last && last->kind == StoryKind::stuck && last->text.source == story::kSent)
         return QT_TRANSLATE_NOOP("text", "No commit without a majority");
     if (Text title = titleOfChange({leading, nextLeader}); !title.empty())
         return title;

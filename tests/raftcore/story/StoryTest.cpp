@@ -74,20 +74,19 @@ TEST_F(Story, ASplitNamesTheSidesThatAnEarlierCutHasMade) {
 TEST_F(Story, APartitionFoldsIntoItsActionsAndOutcomes) {
     actStaleLeader();
     fold();
-    EXPECT_EQ(
-        all(),
-        "S2 wins term 1 with the votes of S3 and S4.\n"
-        "A client sends x=1 to S2, and it is committed.\n"
-        "The network splits, and cuts off S2 and S3. S2 still leads, but with only 2 of 5 servers it "
-        "cannot commit.\n"
-        "A client sends x=2 to S2. S2 can copy it only to S3, and so cannot commit it.\n"
-        "After 2 terms without a winner, S1 wins term 4. S2 has not heard of term 4, and still "
-        "acts as leader. The new leader does not hold x=2.\n"
-        "A client sends x=3 to S1, and it is committed. x=2 is lost: a different entry is committed in "
-        "its place.\n"
-        "The network heals.\n"
-        "S2 hears of term 4 from S1, and steps down. S2 and S3 have caught up. They have deleted the conflicting x=2.\n"
-        "S1 leads term 4, and x is 3. All servers have the same log.");
+    EXPECT_EQ(all(), "S2 wins term 1 with the votes of S3 and S4.\n"
+                     "A client sends x=1 to S2, and it is committed.\n"
+                     "The network splits, and cuts off S2 and S3. S2 still leads, but with only 2 of 5 servers it "
+                     "cannot commit.\n"
+                     "A client sends x=2 to S2. S2 can copy it only to S3, and so cannot commit it.\n"
+                     "After 2 terms without a winner, S1 wins term 4. S2 has not heard of term 4, and still "
+                     "acts as leader. The new leader does not hold x=2.\n"
+                     "A client sends x=3 to S1, and it is committed. x=2 is lost: a different entry is committed in "
+                     "its place.\n"
+                     "The network heals.\n"
+                     "S2 hears of term 4 from S1, and steps down. S2 and S3 have caught up. They have deleted x=2 "
+                     "because of a conflict.\n"
+                     "S1 leads term 4, and x is 3. All servers have the same log.");
 }
 
 TEST_F(Story, ShorteningKeepsTheCausesOfALoss) {

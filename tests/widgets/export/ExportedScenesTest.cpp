@@ -471,7 +471,7 @@ TEST_F(StepsOfExports, ARefusedAppendIsNotSeenUnderTheTextOfAnElection) {
 TEST_F(StepsOfExports, EachServerThatGivesUpAnEntryHasItsArrow) {
     open(staleLeader());
     std::set<raft::ServerId> receivers;
-    for (const scene::FigureArrow& arrow : arrowsOfStep("deleted the conflicting"))
+    for (const scene::FigureArrow& arrow : arrowsOfStep("because of a conflict"))
         receivers.insert(arrow.message.message->to);
     EXPECT_EQ(receivers, (std::set<raft::ServerId>{1, 2}));
 }
@@ -490,7 +490,7 @@ TEST_F(StepsOfExports, AWriteToALeaderThatIsAlreadyReplacedIsToldUntilItIsGivenU
     open(lateAtOldLeader(R"("do": "submit", "command": "set x 3")"));
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
         EXPECT_TRUE(has(told, "A client sends x=3 to S3. S3 can never commit that")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "deleted the conflicting x=3")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "deleted x=3 because of a conflict")) << raft::listOf(told, "\n");
     }
 }
 

@@ -158,7 +158,7 @@ TEST_F(LongerScenes, EntriesWithOneCommandAreToldApartByTheirTerms) {
             write(800, "job=7") + R"(, {"at": 1100, "do": "restart", "server": 3})",
         110);
     for (const char* words : {"job=7 of term 1 is lost", "It has missed job=7 of term 2.",
-                              "It has deleted the conflicting job=7 of term 1."})
+                              "It has deleted job=7 of term 1 because of a conflict."})
         EXPECT_TRUE(has(texts(), words)) << raft::listOf(texts(), "\n");
     EXPECT_TRUE(has(wordsOfFigure(), "was 1"));
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/explain/Questions.h"
 #include "raftcore/history/scenario/Recording.h"
 #include "tests/widgets/export/ActedScenes.h"
 #include "widgets/export/Slideshow.h"
+#include "widgets/text/Catalogue.h"
 
 // Scenes that turn on who counts for a majority: voters, learners, and the sides of a partition.
 
@@ -147,6 +149,32 @@ TEST_F(MemberScenes, AClipDoesNotPlayAStepThatIsUnticked) {
         std::ranges::find_if(show.slides(), [&](const Slide& each) { return each.moment.events > victory.events; });
     ASSERT_NE(next, show.slides().end());
     EXPECT_EQ(next->from, victory.events);
+}
+
+TEST_F(MemberScenes, ARemovedServerIsNotSaidToGetHeartbeats) {
+    act(R"({"at": 400, "do": "removeServer", "server": 1})", 60, 3, R"({"jointConsensus": true})");
+    const raft::Cluster then = history().stateAfter(stepWith("S1 is removed").moment.events);
+    const std::string answer = pictureWords().say(raft::whyNotCampaigning(then, 1).text);
+    EXPECT_TRUE(has({answer}, "does not campaign yet") && has({answer}, "no longer counts S1 as a member")) << answer;
+}
+
+TEST_F(MemberScenes, ALearnerThatGetsASnapshotLeavesItTheTitle) {
+    act(write(477, "x=1") + R"(, {"at": 800, "do": "setOptions", "snapshots": {"everyEntries": 0}},
+        {"do": "snapshot", "server": 3}, {"at": 915, "do": "setOptions", "jointConsensus": true},
+        {"do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"})",
+        150);
+    EXPECT_EQ(source_->title(), "Catching up after a snapshot");
+}
+
+TEST_F(MemberScenes, TheFirstClipBeginsAfterAnElectionThatIsLeftOut) {
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "removeServer", "server": 1}, {"do": "stop", "server": 1},
+        {"at": 600, "do": "addServer", "server": 4}, )" +
+            write(900, "x=2"),
+        200, 3, R"({"jointConsensus": true})");
+    ASSERT_FALSE(has(texts(), "wins term 1"));
+    Slideshow show(settings_, {960, 540});
+    ASSERT_TRUE(show.add(run_, false, always));
+    EXPECT_EQ(history().stateAfter(show.slides().at(1).from).leader(), 3U);
 }
 
 } // namespace raftarium

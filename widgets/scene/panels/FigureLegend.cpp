@@ -26,7 +26,7 @@ const std::vector<FigureItem> kFigureSamples{
     {&Samples::preCandidate, QT_TRANSLATE_NOOP("text", "pre-candidate")},
     {&Samples::stopped, QT_TRANSLATE_NOOP("text", "stopped")},
     {&Samples::paused, QT_TRANSLATE_NOOP("text", "paused"), 24},
-    {&Samples::learner, QT_TRANSLATE_NOOP("text", "learner: no vote, and no timer")},
+    {&Samples::learner, QT_TRANSLATE_NOOP("text", "learner, without a vote")},
     {&Samples::removed, QT_TRANSLATE_NOOP("text", "not a member"), 24},
     {&Samples::witness, QT_TRANSLATE_NOOP("text", "involved in the broken property"), 24},
     {Badge{BadgeKind::clock, {}}, QT_TRANSLATE_NOOP("text", "speed of the clock")},
