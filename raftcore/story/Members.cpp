@@ -138,8 +138,11 @@ static bool awaitsConfirmation(const Telling& telling) {
 static Text stuckChangeText(const Telling& telling) {
     Text text(kChangeIsStuck, {telling.name()});
     addSentences(text, shortfallOf(telling.cluster, telling.host->id(), MessageKind::appendEntries));
-    if (says(text, kLacksNewMajority) && !telling.state().configuration.voters.contains(telling.host->id()))
-        addSentences(text, QT_TRANSLATE_NOOP("text", "The leader itself is not among them."));
+    const auto lack = std::find_if(text.next.begin(), text.next.end(),
+                                   [](const Text& each) { return each.source == kLacksNewMajority; });
+    // After a sentence about the old voters, "them" would mean those.
+    if (lack != text.next.end() && !telling.state().configuration.voters.contains(telling.host->id()))
+        text.next.insert(std::next(lack), QT_TRANSLATE_NOOP("text", "The leader itself is not among them."));
     return text;
 }
 

@@ -177,4 +177,12 @@ TEST_F(MemberScenes, TheFirstClipBeginsAfterAnElectionThatIsLeftOut) {
     EXPECT_EQ(history().stateAfter(show.slides().at(1).from).leader(), 3U);
 }
 
+TEST_F(MemberScenes, ALeaderThatIsNoNewVoterIsNotSaidToBeNoOldOne) {
+    act(R"({"at": 400, "do": "setOptions", "jointConsensus": true}, {"do": "partition", "groups": [[3]]},
+           {"at": 410, "do": "removeServer", "server": 3})",
+        80);
+    EXPECT_TRUE(has(texts(), "S1 and S2. The leader itself is not among them. It lacks the old majority, too."))
+        << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium
