@@ -231,8 +231,7 @@ Diagnosis followerAnswer(const Cluster& cluster, const Host& host) {
     const std::string term = number(state.persistent.currentTerm);
     const bool hasLeader = state.leader != 0 && state.leader != host.id();
     if (hasLeader && cluster.timing().heartbeats == TimerMode::automatic &&
-        explaining::isHeardLeading(cluster, state.leader, state.persistent.currentTerm, host.id()) &&
-        cluster.server(state.leader).configuration.members().contains(host.id())) {
+        explaining::isHeardLeading(cluster, state.leader, state.persistent.currentTerm, host.id())) {
         return {{QT_TRANSLATE_NOOP("text", "%1 does not campaign: each message from %2, the leader of term %3, "
                                            "restarts its election timer. %4 ms of it are left."),
                  {name, cluster.nameOf(state.leader), term, left}},

@@ -108,6 +108,7 @@ bool isHeardLeading(const Cluster& cluster, ServerId leader, Term term, ServerId
     const Host* host = cluster.findHost(leader);
     return host && host->isActive() && host->server.state().role == Role::leader &&
            host->server.state().persistent.currentTerm == term &&
+           host->server.state().configuration.members().contains(to) &&
            passes(cluster, MessageKind::appendEntries, leader, to);
 }
 

@@ -23,7 +23,7 @@ bool followsEveryRule(const Cluster& cluster);
 /// nothing blocks the message.
 bool passes(const Cluster& cluster, MessageKind kind, ServerId from, ServerId to);
 
-/// True if the server runs, leads this term, and its AppendEntries can get to `to` now.
+/// True if the server runs, leads this term, has `to` as a member, and its AppendEntries can get there now.
 bool isHeardLeading(const Cluster& cluster, ServerId leader, Term term, ServerId to);
 
 /// True if voters whose log is `other` deny a candidate with this log their vote (§5.4.1).
