@@ -29514,10 +29514,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>%1 can count on only %2 of %3.</source>
+        <extracomment>%2 is a number, and %3 a number with its noun: &quot;3 servers&quot; or &quot;3 voters&quot;</extracomment>
         <translation>%1 kann nur auf %2 der %3 zählen.</translation>
     </message>
     <message>
         <source>%1 can count on the answers of only %2 of %3.</source>
+        <extracomment>%2 is a number, and %3 a number with its noun: &quot;3 servers&quot; or &quot;3 voters&quot;</extracomment>
         <translation>%1 kann nur mit den Antworten von %2 der %3 rechnen.</translation>
     </message>
     <message>
@@ -29538,6 +29540,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>%1 still leads, but with only %2 of %3 it cannot commit.</source>
+        <extracomment>%2 is a number, and %3 a number with its noun: &quot;3 servers&quot; or &quot;3 voters&quot;</extracomment>
         <translation>%1 ist noch Leader, kann aber mit nur %2 der %3 nicht committen.</translation>
     </message>
     <message>

@@ -29482,10 +29482,12 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 can count on only %2 of %3.</source>
+        <extracomment>%2 is a number, and %3 a number with its noun: &quot;3 servers&quot; or &quot;3 voters&quot;</extracomment>
         <translation>%1 只能联系到 %3中的 %2 个。</translation>
     </message>
     <message>
         <source>%1 can count on the answers of only %2 of %3.</source>
+        <extracomment>%2 is a number, and %3 a number with its noun: &quot;3 servers&quot; or &quot;3 voters&quot;</extracomment>
         <translation>%1 只能得到 %3中 %2 个的回复。</translation>
     </message>
     <message>
@@ -29506,6 +29508,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 still leads, but with only %2 of %3 it cannot commit.</source>
+        <extracomment>%2 is a number, and %3 a number with its noun: &quot;3 servers&quot; or &quot;3 voters&quot;</extracomment>
         <translation>%1 仍是领导者，但只靠 %3中的 %2 个无法提交。</translation>
     </message>
     <message>

@@ -14,9 +14,7 @@ std::string percentText(std::uint32_t parts) { return asFigure(decimalText(parts
 
 // The display form of each kind of value.
 std::string written(Time time) { return milliseconds(time) + " ms"; }
-std::string written(const TimeRange& range) {
-    return (range.low == range.high ? "" : milliseconds(range.low) + "–") + written(range.high);
-}
+std::string written(const TimeRange& range) { return millisecondsOf(range) + " ms"; }
 std::string written(std::uint32_t value) { return number(value); }
 std::string written(bool value) { return value ? "true" : "false"; }
 std::string written(TimerMode mode) { return mode == TimerMode::manual ? "manual" : "automatic"; }

@@ -62,9 +62,9 @@ bool mayElect(const Cluster& cluster) {
 Text noElectionText(const Cluster& cluster) {
     const auto running = static_cast<std::size_t>(std::count_if(cluster.hosts().begin(), cluster.hosts().end(),
                                                                 [](const Host& host) { return host.isActive(); }));
-    const auto isWhole = [&cluster](const Host& host) {
+    const bool doAllVote = std::all_of(cluster.hosts().begin(), cluster.hosts().end(), [&cluster](const Host& host) {
         return host.server.state().configuration.voters == cluster.servers();
-    };
+    });
     if (running == 0)
         return kNoServerRuns;
     const auto isCutOff = [&cluster](const Host& one) {
@@ -75,12 +75,12 @@ Text noElectionText(const Cluster& cluster) {
     if (running == 2 && cluster.hosts().size() == 3 &&
         std::all_of(cluster.hosts().begin(), cluster.hosts().end(),
                     [&](const Host& host) { return !host.isActive() || isCutOff(host); }) &&
-        std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))
+        doAllVote)
         return QT_TRANSLATE_NOOP("text", "The two running servers do not reach each other, so nobody can be elected.");
     if (2 * running > cluster.hosts().size() && !cluster.network().hasCuts() &&
-        !cluster.network().blockades().empty() && std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))
+        !cluster.network().blockades().empty() && doAllVote)
         return QT_TRANSLATE_NOOP("text", "Enough servers run, but with these messages blocked nobody can be elected.");
-    if (2 * running > cluster.hosts().size() || !std::all_of(cluster.hosts().begin(), cluster.hosts().end(), isWhole))
+    if (2 * running > cluster.hosts().size() || !doAllVote)
         return QT_TRANSLATE_NOOP("text", "No server reaches a majority, so nobody can be elected.");
     return {running == 1 ? QT_TRANSLATE_NOOP("text", "Only %1 of %2 servers runs, so nobody can be elected.")
                          : QT_TRANSLATE_NOOP("text", "Only %1 of %2 servers run, so nobody can be elected."),

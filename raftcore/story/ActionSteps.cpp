@@ -245,7 +245,7 @@ private:
         if (!sentence || !message)
             return false;
         const auto* delay = action_.as<action::Delay>();
-        const std::string by = delay ? asFigure(milliseconds(delay->by)) : "";
+        const std::string by = delay ? milliseconds(delay->by) : "";
         if (delay && telling_.copiesOfMessage() == 1)
             return say({QT_TRANSLATE_NOOP("text", "One of the two copies is delayed by %1 ms."), {by}},
                        {message->from, message->to});

@@ -225,9 +225,11 @@ void Details::tellRetry(const Telling& telling) {
         if (commands.empty())
             commands = commandsIn(message);
     }
+    if (commands.empty())
+        return;
+    const ServerSet reached = reachOf(telling.cluster, retrier_.first, MessageKind::appendEntries);
     for (const InFlight& flight : telling.event.sent) {
-        if (!commands.empty() && commands == commandsIn(*flight.message) &&
-            reachOf(telling.cluster, retrier_.first, MessageKind::appendEntries).contains(flight.message->to))
+        if (reached.contains(flight.message->to) && commands == commandsIn(*flight.message))
             again.insert(flight.message->to);
     }
     if (!again.empty() && telling.event.record.kind == EventKind::heartbeat)

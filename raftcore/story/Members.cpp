@@ -74,13 +74,12 @@ static void nameDifference(const Telling& telling, const ServerSet& before) {
 
 static void tellFailedTransfer(const Telling& telling, const Because& because) {
     const auto waited = static_cast<Time>(because.values[1]);
-    telling.tellOfHost(
-        StoryKind::detail, waited > 0 ? kTransferTimesOut : kGivesUpTransfer,
-        {telling.cluster.nameOf(static_cast<ServerId>(because.values[0])), asFigure(milliseconds(waited))});
+    telling.tellOfHost(StoryKind::detail, waited > 0 ? kTransferTimesOut : kGivesUpTransfer,
+                       {telling.cluster.nameOf(static_cast<ServerId>(because.values[0])), milliseconds(waited)});
 }
 
 void Members::observe(const Telling& telling) {
-    // A request is refused while an earlier change is open, and so it is meant to come after that.
+    // A refused request changes nothing, so it is compared with the voters in force. Those can be an open change's.
     if (telling.event.action && telling.host)
         nameDifference(telling, telling.reason(Reason::changeRefused) ? telling.state().configuration.voters
                                                                       : committed_.voters);
@@ -223,8 +222,10 @@ void Members::followCommits(const Telling& telling) {
             counted(next->voters.size(), QT_TRANSLATE_NOOP("text", "The change is committed: %1 is the only voter."),
                     kChangeCommitted, {serverNames(next->voters, telling.cluster)});
         // A leader that has removed itself is said to step down.
-        if (const ServerSet gone = before.members().without(next->members());
-            gone.size() > (telling.reason(Reason::leaderRemoved) && gone.contains(telling.host->id()) ? 1U : 0U))
+        const ServerSet gone = before.members().without(next->members());
+        const bool isOnlyLeader =
+            telling.reason(Reason::leaderRemoved) && gone.size() == 1 && gone.contains(telling.host->id());
+        if (!gone.empty() && !isOnlyLeader)
             addSentences(text,
                          counted(gone.size(), QT_TRANSLATE_NOOP("text", "%1 is removed."),
                                  QT_TRANSLATE_NOOP("text", "%1 are removed."), {serverNames(gone, telling.cluster)}));

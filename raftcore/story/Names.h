@@ -170,13 +170,16 @@ inline constexpr const char* kNoWinnersBefore = QT_TRANSLATE_NOOP("text", "%1 ea
 inline constexpr const char* kVotesSplit =
     QT_TRANSLATE_NOOP("text", "The votes of term %1 split %2 between %3, so nobody has a majority.");
 inline constexpr const char* kNotHeld = QT_TRANSLATE_NOOP("text", "The new leader does not hold %1.");
+//: %2 is a number, and %3 a number with its noun: "3 servers" or "3 voters"
 inline constexpr const char* kReachesOnly = QT_TRANSLATE_NOOP("text", "%1 can count on only %2 of %3.");
+//: %2 is a number, and %3 a number with its noun: "3 servers" or "3 voters"
 inline constexpr const char* kHearsOnly = QT_TRANSLATE_NOOP("text", "%1 can count on the answers of only %2 of %3.");
 inline constexpr const char* kHeldUnknown =
     QT_TRANSLATE_NOOP("text", "A majority holds %2, but %1 does not know that, and cannot commit yet.");
 inline constexpr const char* kHeldUnheard =
     QT_TRANSLATE_NOOP("text", "A majority holds %2, but their answers do not reach %1. So it is not committed.");
 inline constexpr const char* kCannotCommit =
+    //: %2 is a number, and %3 a number with its noun: "3 servers" or "3 voters"
     QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 it cannot commit.");
 inline constexpr const char* kOfEarlierTerm =
     QT_TRANSLATE_NOOP("text", "%1 of %2 hold %3, but it is from an earlier term.");

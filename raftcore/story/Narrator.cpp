@@ -324,9 +324,7 @@ static Text lastingTroubleText(const Cluster& cluster, Prospect prospect, bool i
     const auto reachesEnough = [&cluster](const Host& host) {
         return host.isActive() && reachesMajority(cluster, host.id(), MessageKind::requestVote);
     };
-    if (prospect == Prospect::electionPossible && (!isFault || cluster.leader() != 0))
-        return {};
-    if (prospect == Prospect::electionPossible)
+    if (prospect == Prospect::electionPossible && isFault && cluster.leader() == 0)
         return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), reachesEnough)
                    ? kCanStillElect
                    : QT_TRANSLATE_NOOP("text", "No majority is left, but votes that were already given still count.");

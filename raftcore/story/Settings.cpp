@@ -75,12 +75,6 @@ constexpr auto kLimitTexts = std::to_array<LimitText>({
      QT_TRANSLATE_NOOP("text", "From now on, a leader waits for each answer before it sends more entries.")},
 });
 
-/// "10–20"
-std::string millisecondsOf(TimeRange times) {
-    return asFigure(milliseconds(times.low)) +
-           (times.high == times.low ? "" : "–" + asFigure(milliseconds(times.high)));
-}
-
 } // namespace
 
 bool startsTimers(const action::SetTiming& change) {
@@ -103,7 +97,7 @@ Text timingText(const action::SetTiming& change, const Cluster& cluster) {
     if (change.heartbeat)
         addSentences(text,
                      {QT_TRANSLATE_NOOP("text", "Heartbeats now come every %1 ms, and election timers run for %2 ms."),
-                      {asFigure(milliseconds(*change.heartbeat)), millisecondsOf(cluster.timing().electionTimeout)}});
+                      {milliseconds(*change.heartbeat), millisecondsOf(cluster.timing().electionTimeout)}});
     if ((change.heartbeat || change.electionTimeout) && areHeartbeatsTooRare(cluster.timing()) &&
         cluster.timing().electionTimers == TimerMode::automatic)
         addSentences(text, kHeartbeatsTooRare);

@@ -310,7 +310,7 @@ void ExportSource::setSteps(ExportedSteps steps) {
     maker_.setStory(std::move(texts));
 }
 
-raft::EventIndex ExportSource::lastUntickedBefore(const raft::Moment& moment) const {
+raft::EventIndex ExportSource::lastLeftOutBefore(const raft::Moment& moment) const {
     raft::EventIndex last = 0;
     for (const ExportedStep& step : steps_) {
         // The program itself leaves out a first election that only sets the scene.

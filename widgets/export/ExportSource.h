@@ -89,7 +89,7 @@ public:
     /// From now on, pictures of these moments have the steps' texts, and show what they are about.
     void setSteps(ExportedSteps steps);
     /// The event count of the last step before this moment that is taken out; 0 if there is none.
-    [[nodiscard]] raft::EventIndex lastUntickedBefore(const raft::Moment& moment) const;
+    [[nodiscard]] raft::EventIndex lastLeftOutBefore(const raft::Moment& moment) const;
     /// The moment after this many events of the branch that is shown.
     [[nodiscard]] raft::Moment moment(raft::EventIndex events) const { return {branch_, events, 0}; }
     /// Goes to a moment, or to the later time that was asked for.

@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/environment/Timing.h"
 
+#include "raftcore/values/Text.h"
+
 // The allowed ranges of all times.
 
 namespace raft {
+
+std::string millisecondsOf(const TimeRange& range) {
+    return milliseconds(range.low) + (range.high == range.low ? "" : "–" + milliseconds(range.high));
+}
 
 namespace {
 

@@ -17,6 +17,9 @@ struct TimeRange {
     bool operator==(const TimeRange&) const = default;
 };
 
+/// For an argument of a text: "10–20", or "10" if both ends are equal.
+std::string millisecondsOf(const TimeRange& range);
+
 /// What makes a timer run out.
 enum class TimerMode : std::uint8_t {
     automatic, ///< logical time

@@ -23,18 +23,18 @@ bool isAboutElections(const Steps& steps) {
 
 /// Lets a victory, a refusal or a leader's stepping down say why there was an election, if the candidate's own timeout
 /// has begun it.
-static void addTimeout(StoryStep& victory, const StoryStep& attempt) {
-    Text& text = victory.text;
+static void addTimeout(StoryStep& outcome, const StoryStep& attempt) {
+    Text& text = outcome.text;
     // The attempt has the candidate and the term as its arguments.
     if (attempt.text.source == kHearsNoLeader && text.source == kHearsOfTermFrom &&
         attempt.text.arguments == std::vector{text.arguments[2], text.arguments[1]})
         text.source = kTimesOutAndDeposes;
-    if (attempt.text.source == kHearsNoLeader && isRefusedForItsLog(victory) &&
-        victory.servers.front() == attempt.servers.front())
+    if (attempt.text.source == kHearsNoLeader && isRefusedForItsLog(outcome) &&
+        outcome.servers.front() == attempt.servers.front())
         addSentences(text, std::exchange(text, attempt.text));
     if ((attempt.text.source != kHearsNoLeader && attempt.text.source != kTriesAfterFailure &&
          attempt.text.source != kBeginsPreVote) ||
-        victory.kind != StoryKind::leader || victory.servers.front() != attempt.servers.front())
+        outcome.kind != StoryKind::leader || outcome.servers.front() != attempt.servers.front())
         return;
     if (text.source == kWinsWithVote)
         text.source = kTimesOutWithVote;
