@@ -8775,6 +8775,10 @@ Szenario: %3
         <source>The steps go on beyond where you paused. “To” can end them earlier.</source>
         <translation>Die Schritte gehen über die Stelle hinaus, an der du angehalten hast. Mit „Bis“ enden sie früher.</translation>
     </message>
+    <message>
+        <source>Type one to show it</source>
+        <translation>Eintippen, um ihn zu zeigen</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportJob</name>
@@ -31203,10 +31207,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Der Client bekommt keine Antwort.</translation>
     </message>
     <message>
-        <source>A write without an answer can still be committed</source>
-        <translation>Auch ein Schreiben ohne Antwort kann noch committet werden</translation>
-    </message>
-    <message>
         <source>Their disks have kept term, vote and log. They must learn again how much of it is committed.</source>
         <translation>Ihre Platten haben Term, Stimme und Log behalten. Wie viel davon committet ist, müssen sie neu erfahren.</translation>
     </message>
@@ -31521,11 +31521,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation> Abstürze</translation>
     </message>
     <message>
-        <source>Raft under faults: %1</source>
-        <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
-        <translation>Raft bei Störungen: %1</translation>
-    </message>
-    <message>
         <source>A log&apos;s last term matters more than its length</source>
         <translation>Der letzte Term eines Logs zählt mehr als seine Länge</translation>
     </message>
@@ -31746,10 +31741,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Jeder Commit kann eine andere Mehrheit haben</translation>
     </message>
     <message>
-        <source>A voter becomes a learner, and no longer counts</source>
-        <translation>Ein Wähler wird Learner und zählt nicht mehr</translation>
-    </message>
-    <message>
         <source>One cut link deposes a healthy leader</source>
         <translation>Eine getrennte Verbindung stürzt einen gesunden Leader</translation>
     </message>
@@ -31814,10 +31805,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A client sends %2 to %1 before the election is won, and is refused.</source>
         <translation>Ein Client sendet %2 an %1, bevor die Wahl gewonnen ist, und wird abgewiesen.</translation>
-    </message>
-    <message>
-        <source>A change of members can be undone until it is committed</source>
-        <translation>Eine Änderung der Mitglieder kann bis zu ihrem Commit zurückgenommen werden</translation>
     </message>
     <message>
         <source>The logs conflict, so %1 deletes %3 and takes %2 instead.</source>
@@ -31948,14 +31935,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Es gibt keine Mehrheit mehr: %1 hat nur %2 von %3.</translation>
     </message>
     <message>
-        <source>A change of members changes what a majority is</source>
-        <translation>Mit den Mitgliedern ändert sich die Mehrheit</translation>
-    </message>
-    <message>
-        <source>When faults meet a change of members</source>
-        <translation>Wenn Fehler auf eine Änderung der Mitglieder treffen</translation>
-    </message>
-    <message>
         <source>CheckQuorum and PreVote: a cut-off leader steps down, and returns quietly</source>
         <translation>CheckQuorum und PreVote: Ein abgeschnittener Leader tritt zurück und kommt still wieder</translation>
     </message>
@@ -32012,10 +31991,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 erreicht noch beide Mehrheiten.</translation>
     </message>
     <message>
-        <source>Joint consensus needs both majorities</source>
-        <translation>Joint Consensus braucht beide Mehrheiten</translation>
-    </message>
-    <message>
         <source>A joint configuration gets both majorities.</source>
         <translation>Eine gemeinsame Konfiguration bekommt beide Mehrheiten.</translation>
     </message>
@@ -32046,14 +32021,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 must catch up first.</source>
         <translation>%1 muss erst aufholen.</translation>
-    </message>
-    <message>
-        <source>A server restarts from its snapshot</source>
-        <translation>Ein Server startet von seinem Snapshot neu</translation>
-    </message>
-    <message>
-        <source>A leader hands over only to a server that has caught up</source>
-        <translation>Ein Leader übergibt nur an einen Server, der aufgeholt hat</translation>
     </message>
     <message>
         <source>A leader goes back until a follower&apos;s log matches</source>
@@ -32290,6 +32257,35 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 no longer counts %2 as a member.</source>
         <translation>%1 zählt %2 nicht mehr als Mitglied.</translation>
+    </message>
+    <message>
+        <source> changes of members</source>
+        <translation> Änderungen der Mitglieder</translation>
+    </message>
+    <message>
+        <source>a snapshot</source>
+        <translation>ein Snapshot</translation>
+    </message>
+    <message>
+        <source> snapshots</source>
+        <translation> Snapshots</translation>
+    </message>
+    <message>
+        <source>Raft, step by step: %1</source>
+        <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
+        <translation>Raft, Schritt für Schritt: %1</translation>
+    </message>
+    <message>
+        <source>A voter becomes a learner, and no longer counts</source>
+        <translation>Ein Wähler wird Learner und zählt nicht mehr</translation>
+    </message>
+    <message>
+        <source>A change of members can be undone until it is committed</source>
+        <translation>Eine Änderung der Mitglieder kann bis zu ihrem Commit zurückgenommen werden</translation>
+    </message>
+    <message>
+        <source>Joint consensus needs both majorities</source>
+        <translation>Joint Consensus braucht beide Mehrheiten</translation>
     </message>
 </context>
 </TS>

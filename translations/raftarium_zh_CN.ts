@@ -8760,6 +8760,10 @@ Scenario: %3
         <source>The steps go on beyond where you paused. “To” can end them earlier.</source>
         <translation>这些步骤超出了你暂停的位置。可以用“到”让它们提前结束。</translation>
     </message>
+    <message>
+        <source>Type one to show it</source>
+        <translation>输入后即会显示</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportJob</name>
@@ -31171,10 +31175,6 @@ Click to go to the event that wrote it.</source>
         <translation>客户端得不到回复。</translation>
     </message>
     <message>
-        <source>A write without an answer can still be committed</source>
-        <translation>没有得到回复的写入仍可能被提交</translation>
-    </message>
-    <message>
         <source>Their disks have kept term, vote and log. They must learn again how much of it is committed.</source>
         <translation>它们的磁盘保留了任期、投票和日志。其中哪些已提交，要重新获知。</translation>
     </message>
@@ -31489,11 +31489,6 @@ Click to go to the event that wrote it.</source>
         <translation> 次崩溃</translation>
     </message>
     <message>
-        <source>Raft under faults: %1</source>
-        <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
-        <translation>故障下的 Raft：%1</translation>
-    </message>
-    <message>
         <source>A log&apos;s last term matters more than its length</source>
         <translation>日志最后的任期比长度更重要</translation>
     </message>
@@ -31714,10 +31709,6 @@ Click to go to the event that wrote it.</source>
         <translation>每次提交可以由不同的多数派完成</translation>
     </message>
     <message>
-        <source>A voter becomes a learner, and no longer counts</source>
-        <translation>投票成员变为学习者，不再计入多数派</translation>
-    </message>
-    <message>
         <source>One cut link deposes a healthy leader</source>
         <translation>一条断开的链路让健康的领导者退位</translation>
     </message>
@@ -31782,10 +31773,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A client sends %2 to %1 before the election is won, and is refused.</source>
         <translation>客户端在选举获胜之前把 %2 发给 %1，被拒绝了。</translation>
-    </message>
-    <message>
-        <source>A change of members can be undone until it is committed</source>
-        <translation>成员变更在提交之前可能被撤销</translation>
     </message>
     <message>
         <source>The logs conflict, so %1 deletes %3 and takes %2 instead.</source>
@@ -31916,14 +31903,6 @@ Click to go to the event that wrote it.</source>
         <translation>不再有多数派：%1 只有 %3 台中的 %2 台。</translation>
     </message>
     <message>
-        <source>A change of members changes what a majority is</source>
-        <translation>成员变更会改变多数派</translation>
-    </message>
-    <message>
-        <source>When faults meet a change of members</source>
-        <translation>当故障遇上成员变更</translation>
-    </message>
-    <message>
         <source>CheckQuorum and PreVote: a cut-off leader steps down, and returns quietly</source>
         <translation>CheckQuorum 与 PreVote：被隔离的领导者退位，并平静地回归</translation>
     </message>
@@ -31980,10 +31959,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 仍能联系到两个多数派。</translation>
     </message>
     <message>
-        <source>Joint consensus needs both majorities</source>
-        <translation>联合共识需要两个多数派</translation>
-    </message>
-    <message>
         <source>A joint configuration gets both majorities.</source>
         <translation>联合配置得到了两个多数派。</translation>
     </message>
@@ -32014,14 +31989,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 must catch up first.</source>
         <translation>%1 必须先追上。</translation>
-    </message>
-    <message>
-        <source>A server restarts from its snapshot</source>
-        <translation>服务器从快照重启</translation>
-    </message>
-    <message>
-        <source>A leader hands over only to a server that has caught up</source>
-        <translation>领导者只交接给已经追上的服务器</translation>
     </message>
     <message>
         <source>A leader goes back until a follower&apos;s log matches</source>
@@ -32258,6 +32225,35 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 no longer counts %2 as a member.</source>
         <translation>%1 不再把 %2 算作成员。</translation>
+    </message>
+    <message>
+        <source> changes of members</source>
+        <translation> 次成员变更</translation>
+    </message>
+    <message>
+        <source>a snapshot</source>
+        <translation>一次快照</translation>
+    </message>
+    <message>
+        <source> snapshots</source>
+        <translation> 次快照</translation>
+    </message>
+    <message>
+        <source>Raft, step by step: %1</source>
+        <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
+        <translation>逐步看 Raft：%1</translation>
+    </message>
+    <message>
+        <source>A voter becomes a learner, and no longer counts</source>
+        <translation>投票成员变为学习者，不再计入多数派</translation>
+    </message>
+    <message>
+        <source>A change of members can be undone until it is committed</source>
+        <translation>成员变更在提交之前可能被撤销</translation>
+    </message>
+    <message>
+        <source>Joint consensus needs both majorities</source>
+        <translation>联合共识需要两个多数派</translation>
     </message>
 </context>
 </TS>

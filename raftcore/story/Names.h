@@ -73,6 +73,8 @@ inline constexpr const char* kBackTooLate = QT_TRANSLATE_NOOP("text", "But its n
 inline constexpr const char* kIsStillCutOff = QT_TRANSLATE_NOOP("text", "%1 is still cut off from the leader.");
 inline constexpr const char* kCanElectAgain = QT_TRANSLATE_NOOP("text", "A majority can elect a leader again.");
 inline constexpr const char* kHasCaughtUp = QT_TRANSLATE_NOOP("text", "%1 has caught up: it got %2.");
+inline constexpr const char* kSendsSnapshot =
+    QT_TRANSLATE_NOOP("text", "%1 no longer has the entries that it wants to send to %2, and sends its snapshot.");
 inline constexpr const char* kGoesDown = QT_TRANSLATE_NOOP("text", "%1 goes down.");
 inline constexpr const char* kHeartbeatsGoOn =
     QT_TRANSLATE_NOOP("text", "Its heartbeats still reach the others, so they begin no election.");

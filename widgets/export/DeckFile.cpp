@@ -147,7 +147,7 @@ public:
         const scene::TextPlace title =
             scene::slideTitlePlace(slide.title, {layout.title.width, layout.title.height}, canvas.measure);
         return pptx::Page{false,
-                          deckTitle(slide.title, title),
+                          slide.title.empty() ? pptx::TextBox() : deckTitle(slide.title, title),
                           deckCaption(slide.caption, layout, canvas.measure),
                           {std::move(picture)}};
     }

@@ -408,6 +408,12 @@ std::string ExportSource::title() const {
     return scenario_.title.empty() ? proposedTitle_ : scenario_.title;
 }
 
+std::string ExportSource::heading() const {
+    const bool isGiven =
+        !settings_.ownTitle.empty() || !scenario_.title.empty() || scene::isWrittenLikeTitle(settings_.title);
+    return isGiven ? title() : std::string();
+}
+
 scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usual) const {
     scene::SheetLook look = lookOf(settings_, pixels, usual);
     look.options.places = places_;
@@ -451,7 +457,8 @@ scene::SheetLook ExportSource::videoLook(const scene::VideoScript& video, const 
         all.addStretch(ending.branch, ending.from, ending.to);
     for (const scene::SheetText& text : video.texts)
         all.addText(text.onSlide());
-    const scene::SlideNeeds& needs = video.needs ? *video.needs : all.needs();
+    scene::SlideNeeds needs = video.needs.value_or(all.needs());
+    needs.hasTitle = !heading().empty();
     scene::SheetLook plain = look(pixels, usual);
     plain.options.room = needs.room;
     const bool isWide = 2 * pixels.width() >= 3 * pixels.height();

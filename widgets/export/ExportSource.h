@@ -95,8 +95,11 @@ public:
     /// Goes to a moment, or to the later time that was asked for.
     void go(const raft::Moment& moment);
 
-    /// The run's title, that of the settings, or "Raft".
+    /// The title of the settings, that of the run, or one that the program proposes.
     [[nodiscard]] std::string title() const;
+    /// What stands over each slide and each frame of a video: the title, but nothing if that is only proposed. A guess
+    /// at the author's point would be too loud there.
+    [[nodiscard]] std::string heading() const;
     /// The look of sheets with this many pixels; `usual` are the parts to show if none are chosen.
     [[nodiscard]] scene::SheetLook look(const QSize& pixels, const scene::Parts& usual) const;
     /// The look of a video. One that is wide and shows only the stage and its text is laid out like a slide.

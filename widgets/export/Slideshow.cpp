@@ -107,9 +107,9 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
     for (const ExportedStep& step : *moments) {
         const raft::Moment& moment = step.moment;
         const std::string& text = step.text;
-        const scene::SlideText caption = scene::captionText(text == source.title() ? "" : text);
+        const scene::SlideText caption = scene::captionText(text == source.heading() ? "" : text);
         const raft::Bookmark* bookmark = source.timeline().tree().bookmarkAt(moment);
-        addStage({.title = source.title(),
+        addStage({.title = source.heading(),
                   .name = text,
                   .notes = bookmark && bookmark->events == moment.events ? bookmark->notes : std::string(),
                   .run = *run,
@@ -125,7 +125,9 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
         survey.addStretch(moment.branch, slides_.back().from, moment.events);
         survey.addCaption(text);
     }
-    (*run)->look = scene::asSlide((*run)->look, survey.needs(), pictureMeasure());
+    scene::SlideNeeds needs = survey.needs();
+    needs.hasTitle = !source.heading().empty();
+    (*run)->look = scene::asSlide((*run)->look, needs, pictureMeasure());
     return {};
 }
 

@@ -94,7 +94,7 @@ scene::ScriptPlan proposedPlan(ExportSource& source, const ExportSettings& setti
     plan.beginsThere = settings.from.has_value();
     plan.preview = source.preview();
     plan.opensThere = settings.preview.has_value();
-    plan.title = source.title();
+    plan.title = hasOnlyCaptions(source) || plan.opensThere || plan.steps.empty() ? source.title() : source.heading();
     plan.speed = settings.speed;
     plan.namesAll = hasOnlyCaptions(source) && !settings.videoContent;
     if (settings.length)

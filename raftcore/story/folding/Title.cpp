@@ -213,13 +213,7 @@ static Text titleOfOneTerm(const Search& run) {
     return {};
 }
 
-static bool givesUpTransfer(const Search& run) {
-    return run.says(story::kGivesUpTransfer) || run.says(story::kTransferTimesOut);
-}
-
 static Text titleOfTransfer(const Search& run) {
-    if (givesUpTransfer(run))
-        return QT_TRANSLATE_NOOP("text", "When a transfer of leadership fails");
     const auto transfer = run.saying(story::kTransfers);
     const auto next = run.next(transfer, StoryKind::leader);
     if (next != run.steps.end() && next->servers.front() == transfer->servers.back())
@@ -233,35 +227,49 @@ static bool hasDifferentPartitions(const std::vector<Action>& actions) {
                        [&first](const Action& each) { return each.is<action::Partition>() && each != *first; });
 }
 
-/// "a partition and 2 crashes"
-static std::string faultsIn(const std::vector<Action>& actions) {
-    std::vector<std::string> faults;
-    // A timeout at the start only chooses the first leader.
-    const auto first = std::find_if_not(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Timeout>));
-    const auto add = [&](bool (Action::*isOfKind)() const, const char* one, const char* several) {
-        const auto count = static_cast<std::size_t>(std::count_if(first, actions.end(), std::mem_fn(isOfKind)));
-        if (count > 0)
-            faults.push_back(count == 1 ? asWords(one) : number(count) + asWords(several));
+/// What was done apart from commands and timeouts, by kinds: "a partition", "2 crashes".
+static std::vector<std::string> kindsOf(const std::vector<Action>& actions) {
+    std::vector<std::string> kinds;
+    const auto count = [&actions](bool (Action::*isOfKind)() const) {
+        return static_cast<std::size_t>(std::count_if(actions.begin(), actions.end(), std::mem_fn(isOfKind)));
     };
-    add(&Action::is<action::Transfer>, QT_TRANSLATE_NOOP("text", "a handover"),
+    const auto add = [&kinds](std::size_t times, const char* one, const char* several) {
+        if (times > 0)
+            kinds.push_back(times == 1 ? asWords(one) : number(times) + asWords(several));
+    };
+    add(count(&Action::is<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote>),
+        QT_TRANSLATE_NOOP("text", "a change of members"), QT_TRANSLATE_NOOP("text", " changes of members"));
+    add(count(&Action::is<action::TakeSnapshot>), QT_TRANSLATE_NOOP("text", "a snapshot"),
+        QT_TRANSLATE_NOOP("text", " snapshots"));
+    add(count(&Action::is<action::Transfer>), QT_TRANSLATE_NOOP("text", "a handover"),
         QT_TRANSLATE_NOOP("text", " handovers"));
     // It can take several actions to make one partition, so their number says nothing.
-    if (std::any_of(first, actions.end(), std::mem_fn(&Action::is<action::Partition>)))
-        faults.push_back(asWords(hasDifferentPartitions(actions) ? QT_TRANSLATE_NOOP("text", "changing partitions")
-                                                                 : QT_TRANSLATE_NOOP("text", "a partition")));
-    add(&Action::is<action::Cut>, QT_TRANSLATE_NOOP("text", "a cut link"), QT_TRANSLATE_NOOP("text", " cut links"));
-    add(&Action::is<action::Pause>, QT_TRANSLATE_NOOP("text", "a pause"), QT_TRANSLATE_NOOP("text", " pauses"));
-    add(&Action::is<action::Stop>, QT_TRANSLATE_NOOP("text", "a crash"), QT_TRANSLATE_NOOP("text", " crashes"));
-    add(&Action::is<action::Timeout>, QT_TRANSLATE_NOOP("text", "a forced timeout"),
-        QT_TRANSLATE_NOOP("text", " forced timeouts"));
-    return story::enumerated(faults);
+    if (count(&Action::is<action::Partition>) > 0)
+        kinds.push_back(asWords(hasDifferentPartitions(actions) ? QT_TRANSLATE_NOOP("text", "changing partitions")
+                                                                : QT_TRANSLATE_NOOP("text", "a partition")));
+    add(count(&Action::is<action::Cut>), QT_TRANSLATE_NOOP("text", "a cut link"),
+        QT_TRANSLATE_NOOP("text", " cut links"));
+    add(count(&Action::is<action::Pause>), QT_TRANSLATE_NOOP("text", "a pause"), QT_TRANSLATE_NOOP("text", " pauses"));
+    add(count(&Action::is<action::Stop>), QT_TRANSLATE_NOOP("text", "a crash"), QT_TRANSLATE_NOOP("text", " crashes"));
+    return kinds;
 }
 
 /// For a run that no single lesson covers. It claims nothing but what was done.
-static Text titleOfFaults(const std::vector<Action>& actions) {
+static Text titleOfKinds(const std::vector<Action>& actions) {
+    std::vector<std::string> kinds = kindsOf(actions);
+    const auto isTimeout = std::mem_fn(&Action::is<action::Timeout>);
+    // A timeout at the start only chooses the first leader.
+    const auto timeouts = static_cast<std::size_t>(
+        std::count_if(std::find_if_not(actions.begin(), actions.end(), isTimeout), actions.end(), isTimeout));
+    if (timeouts > 0)
+        kinds.push_back(timeouts == 1 ? asWords(QT_TRANSLATE_NOOP("text", "a forced timeout"))
+                                      : number(timeouts) + asWords(QT_TRANSLATE_NOOP("text", " forced timeouts")));
     //: Before a list such as "a partition and 2 crashes"
-    return {QT_TRANSLATE_NOOP("text", "Raft under faults: %1"), {faultsIn(actions)}};
+    return {QT_TRANSLATE_NOOP("text", "Raft, step by step: %1"), {story::enumerated(kinds)}};
 }
+
+static constexpr const char* kLearnsAfterRestart =
+    QT_TRANSLATE_NOOP("text", "A restarted server must learn again what is committed");
 
 /// Whether a restarted server is read from before it has learnt the commits again, or nothing else comes of the faults.
 static bool isAboutRestart(const Search& run) {
@@ -278,28 +286,19 @@ static bool isAboutRestart(const Search& run) {
 static bool leavesOpen(const StoryStep& step) { return step.text.source == story::kCrashes && !step.commands.empty(); }
 
 /// Empty if the members stay, and no learner matters.
-static Text titleOfMembers(const Search& run, const std::vector<Action>& actions) {
+static Text titleOfMembers(const Search& run) {
     const auto endsChange = [](const StoryStep& each) { return each.text.source == story::kChangeCommitted; };
-    const auto faults = std::count_if(actions.begin(), actions.end(), disturbs);
     const auto changes = std::count_if(run.steps.begin(), run.steps.end(), endsChange);
-    if (run.follows(run.saying(story::kAsksThoughRemoved), StoryKind::stepsDown) && changes <= 1 && faults <= 1)
+    if (run.follows(run.saying(story::kAsksThoughRemoved), StoryKind::stepsDown) && changes <= 1)
         return QT_TRANSLATE_NOOP("text", "A removed server disturbs the cluster");
-    const bool lacksOneMajority = run.mentions(story::kLacksNewMajority) || run.mentions(story::kLacksOldMajority);
-    if (run.says(story::kIsNoVoter) && changes == 1 && !lacksOneMajority)
+    if (run.says(story::kIsNoVoter) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A leader removes itself, and then steps down");
-    if (run.says(story::kChangeIsPending) && faults == 0)
+    if (run.says(story::kChangeIsPending))
         return QT_TRANSLATE_NOOP("text", "Only one change of members at a time");
-    if (run.says(story::kRollsBack) && changes == 0)
-        return QT_TRANSLATE_NOOP("text", "A change of members can be undone until it is committed");
     if (run.says(story::kIsToBeLearner) && changes == 1)
         return QT_TRANSLATE_NOOP("text", "A voter becomes a learner, and no longer counts");
-    if (lacksOneMajority)
-        return QT_TRANSLATE_NOOP("text", "Joint consensus needs both majorities");
-    if (const auto change = run.saying(story::kChangeCommitted); run.follows(change, StoryKind::stuck) && changes == 1)
-        return QT_TRANSLATE_NOOP("text", "A change of members changes what a majority is");
     if (run.has(StoryKind::configuration) || run.says(story::kIsToJoin))
-        return faults > 1 ? QT_TRANSLATE_NOOP("text", "When faults meet a change of members")
-                          : QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster");
+        return QT_TRANSLATE_NOOP("text", "Changing the members of a Raft cluster");
     // A learner can also be added to show how a snapshot is sent.
     if (((run.says(story::kJoinsAsLearner) || run.says(story::kJoinAsLearners)) && !run.has(StoryKind::snapshot)) ||
         ((run.has(StoryKind::stuck) || run.has(StoryKind::noMajority)) && run.mentions(story::kLearnerDoesNotCount)))
@@ -320,16 +319,12 @@ static Text titleOfOddElection(const Search& run) {
     return {};
 }
 
-/// The rarer a thing is, the more likely the run was made for it. Empty if it has nothing rare.
-static Text titleOfRareThings(const Search& run, const std::vector<Action>& actions) {
+/// Empty if Raft's promises and assumptions hold.
+static Text titleOfBreach(const Search& run, const std::vector<Action>& actions) {
     if (run.says(story::kLosesDisk))
         return QT_TRANSLATE_NOOP("text", "When a server loses its disk");
     if (run.says(story::kDiskForgets))
         return QT_TRANSLATE_NOOP("text", "When a disk forgets what it has written");
-    if (run.mentions(story::kStartsFromSnapshot) && !run.has(StoryKind::caughtUp))
-        return QT_TRANSLATE_NOOP("text", "A server restarts from its snapshot");
-    if (isAboutRestart(run))
-        return QT_TRANSLATE_NOOP("text", "A restarted server must learn again what is committed");
     // Raft has kept its promises then. It is the client that has asked for less.
     const auto isLocalRead = [](const Action& each) {
         return each.is<action::Read>() && each.as<action::Read>()->mode == ReadMode::local;
@@ -337,29 +332,48 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
     if (const auto broken = run.first(StoryKind::violation); broken != run.steps.end() && broken != run.steps.begin() &&
                                                              std::prev(broken)->kind == StoryKind::read &&
                                                              std::any_of(actions.begin(), actions.end(), isLocalRead))
-        return QT_TRANSLATE_NOOP("text", "A local read can return an old value");
+        return isAboutRestart(run) ? kLearnsAfterRestart
+                                   : QT_TRANSLATE_NOOP("text", "A local read can return an old value");
     if (run.has(StoryKind::violation))
         return {QT_TRANSLATE_NOOP("text", "A run that breaks %1"),
                 {run.first(StoryKind::violation)->text.arguments.front()}};
-    if (Text title = titleOfMembers(run, actions); !title.empty())
+    return {};
+}
+
+/// These things take several actions that fit together, so the run was made for them. Empty if it has none.
+static Text titleOfArrangement(const Search& run) {
+    if (run.mentions(story::kHeldByMajority))
+        return QT_TRANSLATE_NOOP("text", "An entry on a majority can still be overwritten");
+    if (run.mentions(story::kRemembersVote))
+        return QT_TRANSLATE_NOOP("text", "A vote survives a crash");
+    if (run.says(story::kRollsBack) && !run.says(story::kChangeCommitted))
+        return QT_TRANSLATE_NOOP("text", "A change of members can be undone until it is committed");
+    if (run.mentions(story::kLacksNewMajority) || run.mentions(story::kLacksOldMajority))
+        return QT_TRANSLATE_NOOP("text", "Joint consensus needs both majorities");
+    if (run.says(story::kGivesUpTransfer) || run.says(story::kTransferTimesOut))
+        return QT_TRANSLATE_NOOP("text", "When a transfer of leadership fails");
+    if (run.follows(run.saying(story::kSendsSnapshot), StoryKind::caughtUp))
+        return QT_TRANSLATE_NOOP("text", "Catching up after a snapshot");
+    return {};
+}
+
+/// The rarer a thing is, the more likely the run was made for it. Empty if it has nothing rare.
+static Text titleOfRareThings(const Search& run, const std::vector<Action>& actions) {
+    if (isAboutRestart(run))
+        return kLearnsAfterRestart;
+    if (Text title = titleOfMembers(run); !title.empty())
         return title;
     const auto faults = std::count_if(actions.begin(), actions.end(), disturbs);
-    if (const auto refusal = run.saying(story::kHasVoted); refusal != run.steps.end() && !refusal->text.next.empty())
-        return QT_TRANSLATE_NOOP("text", "A vote survives a crash");
     // Among other actions, a single refusal is only a sign of who leads.
     const auto redirects = std::count_if(run.steps.begin(), run.steps.end(), [](const StoryStep& each) {
         return story::says(each.text, story::kRedirects);
     });
     if (redirects > (faults > 0 || run.says(story::kTransfers) ? 1 : 0) && !run.has(StoryKind::read))
         return QT_TRANSLATE_NOOP("text", "Only the leader takes commands");
-    if (run.mentions(story::kCatchesUpFirst) && run.says(story::kTakesOver) && !givesUpTransfer(run))
-        return QT_TRANSLATE_NOOP("text", "A leader hands over only to a server that has caught up");
     if (run.says(story::kTransfers) && run.says(story::kIsShutDown))
         return QT_TRANSLATE_NOOP("text", "A leader hands over before it is shut down");
-    // One fault makes a handover fail. With others, it is only how the run begins.
     if (run.says(story::kTransfers))
-        return faults > (run.says(story::kCrashes) || givesUpTransfer(run) ? 1 : 0) ? titleOfFaults(actions)
-                                                                                    : titleOfTransfer(run);
+        return titleOfTransfer(run);
     if (run.says(story::kLosesQuorum) && titleOfComparison(actions).empty())
         return run.says(story::kRejoinsQuietly)
                    ? QT_TRANSLATE_NOOP("text",
@@ -374,30 +388,17 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
     if (Text title = titleOfActions(actions); !title.empty())
         return title;
     if (run.has(StoryKind::snapshot))
-        return run.follows(run.first(StoryKind::snapshot), StoryKind::caughtUp)
-                   ? QT_TRANSLATE_NOOP("text", "Catching up after a snapshot")
-                   : QT_TRANSLATE_NOOP("text", "Snapshots in Raft");
+        return QT_TRANSLATE_NOOP("text", "Snapshots in Raft");
     const auto refusal = std::find_if(run.steps.begin(), run.steps.end(), [](const StoryStep& each) {
         return story::says(each.text, story::kEndsInOlderTerm);
     });
     if (refusal != run.steps.end() && run.saying(story::kTimerRunsOut) < refusal)
         return QT_TRANSLATE_NOOP("text", "A log's last term matters more than its length");
-    if (run.mentions(story::kHeldByMajority))
-        return QT_TRANSLATE_NOOP("text", "An entry on a majority can still be overwritten");
     if (run.has(StoryKind::lost))
         return QT_TRANSLATE_NOOP("text", "What is not committed can be lost");
     if (const auto search = run.first(StoryKind::repair); search != run.steps.end() && !search->isMinor)
         return QT_TRANSLATE_NOOP("text", "A leader goes back until a follower's log matches");
     return {};
-}
-
-/// With faults of two kinds, any one lesson would be only half of the run.
-static bool hasMixedFaults(const std::vector<Action>& actions) {
-    const std::array kinds{&Action::is<action::Stop>, &Action::is<action::Pause>,
-                           &Action::is<action::Cut, action::Partition>};
-    return std::count_if(kinds.begin(), kinds.end(), [&actions](auto isOfKind) {
-               return std::any_of(actions.begin(), actions.end(), std::mem_fn(isOfKind));
-           }) > 1;
 }
 
 static bool isCommittedIn(std::span<const StoryStep> steps, const IndexedEntry& command) {
@@ -437,13 +438,6 @@ static std::vector<Action> withoutShutdowns(std::vector<Action> actions, const s
     return actions;
 }
 
-/// Whether elections fail until the network heals.
-static bool waitsForHealing(const Search& run) {
-    const auto healing = run.saying(story::kHeals);
-    return run.first(StoryKind::noMajority) < healing && healing != run.steps.end() &&
-           story::says(healing->text, story::kCanElectAgain);
-}
-
 /// For a run whose faults have no common subject: what they have led to, or else their list.
 static Text titleOfOutcome(const Search& run, const std::vector<Action>& actions) {
     const auto refusal = std::find_if(run.saying(story::kCrashes), run.steps.end(), isRefusedForItsLog);
@@ -454,11 +448,9 @@ static Text titleOfOutcome(const Search& run, const std::vector<Action>& actions
         return QT_TRANSLATE_NOOP("text", "Only a server with all committed entries can win");
     if (run.mentions(story::kStillActAsLeaders))
         return QT_TRANSLATE_NOOP("text", "Several servers can act as leader, but only the newest commits");
-    if (crashes == 1 && waitsForHealing(run))
-        return QT_TRANSLATE_NOOP("text", "No election without a majority");
     if (const StoryStep* last = run.lastOutcome(); last && last->text.source == story::kSkipsTerms)
         return QT_TRANSLATE_NOOP("text", "A server that has missed elections jumps to the current term");
-    return titleOfFaults(actions);
+    return titleOfKinds(actions);
 }
 
 static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<Action>& actions) {
@@ -484,9 +476,7 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
     }
     // It takes two faults to make a server with an old log ask. With more, that is only one of the things that happen.
     const bool hasFewFaults = std::count_if(actions.begin(), actions.end(), disturbs) <= 2;
-    const bool comesBack =
-        hasMixedFaults(actions) ? run.says(story::kHeals) && !run.says(story::kRestarts) : run.says(story::kRestarts);
-    if ((isAboutVotes || (comesBack && hasFewFaults && !waitsForHealing(run))) &&
+    if ((isAboutVotes || (run.says(story::kRestarts) && hasFewFaults)) &&
         std::any_of(steps.begin(), steps.end(), isRefusedForItsLog))
         return QT_TRANSLATE_NOOP("text", "A server with an old log is refused a vote");
     if (isAboutVotes && run.says(story::kVotesSplit))
@@ -498,9 +488,6 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
     if (run.has(StoryKind::read) && !onlyChecksOutcome(run, actions) &&
         (run.first(StoryKind::read) < nextLeader || run.saying(story::kCrashes) > nextLeader))
         return QT_TRANSLATE_NOOP("text", "Reading from a Raft cluster");
-    if (const auto crash = std::find_if(steps.begin(), steps.end(), leavesOpen);
-        hasMixedFaults(actions) && crash != steps.end() && isCommittedIn({crash, steps.end()}, crash->commands.back()))
-        return QT_TRANSLATE_NOOP("text", "A write without an answer can still be committed");
     // A timeout by hand is a fault of its own if it deposes a leader. After a crash, it only chooses the next one.
     const auto deposing = std::find_if(leading, steps.end(), isByHand);
     const bool isDeposedByHand = deposing != steps.end() && deposing->text.source == story::kTimerRunsOut &&
@@ -508,7 +495,7 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
     // Somebody had to bring a majority back.
     const bool waitsForMajority =
         noMajority < nextLeader && nextLeader != steps.end() && std::any_of(noMajority, nextLeader, isFault);
-    if (hasMixedFaults(actions) || (isDeposedByHand && std::any_of(actions.begin(), actions.end(), disturbs)) ||
+    if ((isDeposedByHand && std::any_of(actions.begin(), actions.end(), disturbs)) ||
         (hasDifferentPartitions(actions) && !waitsForMajority &&
          (nextLeader != steps.end() || !commitsWithoutDifferentServers(run))))
         return titleOfOutcome(run, actions);
@@ -535,7 +522,16 @@ static Text titleOfStory(const std::vector<StoryStep>& steps, const std::vector<
 
 Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
     story::nameShutdowns(steps);
-    return titleOfStory(steps, withoutShutdowns(actions, steps));
+    const std::vector<Action> done = withoutShutdowns(actions, steps);
+    if (Text title = titleOfBreach({steps}, done); !title.empty())
+        return title;
+    if (Text title = titleOfArrangement({steps}); !title.empty())
+        return title;
+    if (kindsOf(done).size() <= 1)
+        return titleOfStory(steps, done);
+    // Only the author knows which of them is the point, and which just set the scene.
+    Text title = titleOfActions(done);
+    return title.empty() ? titleOfKinds(done) : title;
 }
 
 } // namespace raft

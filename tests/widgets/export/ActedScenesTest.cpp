@@ -163,15 +163,13 @@ TEST_F(ActedScenes, ALearnerIsNotCountedAndItsEntryHasAName) {
            {"at": 500, "do": "stop", "server": 1}, )" +
             write(600, "x=2") + ", " + write(700, "x=3") + ", " + write(800, "x=4"),
         180, 3, R"({"jointConsensus": true})");
-    EXPECT_EQ(source_->title(), "A learner gets the log, but does not count");
     EXPECT_TRUE(has(texts(), "2 of 3 voters."));
     EXPECT_GT(std::ranges::count(wordsOfFigure(), "learner"), 3);
 }
 
-TEST_F(ActedScenes, ARemovedServerThatAsksForVotesIsTheSubject) {
+TEST_F(ActedScenes, ARemovedServerIsSaidToAskForVotes) {
     act(R"({"at": 300, "do": "partition", "groups": [[1]]}, {"do": "removeServer", "server": 1}, {"at": 700, "do": "healAll"})",
         130, 3, R"({"jointConsensus": true})");
-    EXPECT_EQ(source_->title(), "A removed server disturbs the cluster");
     EXPECT_TRUE(has(texts(), "S1 does not know that it was removed"));
 }
 

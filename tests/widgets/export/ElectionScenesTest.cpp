@@ -79,7 +79,6 @@ TEST_F(ElectionScenes, TheCommitOfALearnerIsNotCountedAsAJointOne) {
            {"event": 138, "time": 1186009, "do": "submit", "server": "leader", "command": "set x 1"})",
         190);
     EXPECT_EQ(factsAt("begins a joint").joint.value().index, 2U);
-    EXPECT_EQ(source_->title(), "A change of members changes what a majority is");
     EXPECT_TRUE(has(texts(), "A majority is now 3 of 4. The stopped S1 still counts."));
     EXPECT_TRUE(has(textsOfGif(), "A majority is now 3 of 4."));
 }
@@ -360,14 +359,6 @@ TEST_F(ElectionScenes, ATermThatOnlyOneServerHasReachedIsNamedAsItsOwn) {
            {"event": 92, "time": 988740, "do": "timeout", "server": 1})",
         130, 3);
     EXPECT_TRUE(has(texts(), "have raised the term of S1 to 4.")) << raft::listOf(texts(), "\n");
-}
-
-TEST_F(ElectionScenes, AVoteRefusedAfterAHealingIsTheTitle) {
-    act(R"({"event": 20, "time": 343595, "do": "partition", "groups": [[1]]},
-           {"event": 21, "time": 343595, "do": "submit", "server": "leader", "command": "set x 1"},
-           {"event": 34, "time": 429555, "do": "stop", "server": 3}, {"event": 35, "time": 429555, "do": "healAll"})",
-        56);
-    EXPECT_EQ(source_->title(), "A server with an old log is refused a vote");
 }
 
 TEST_F(ElectionScenes, AnOptionThatTheWindowTurnsOnIsNamedInTheStory) {

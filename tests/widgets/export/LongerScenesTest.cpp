@@ -72,9 +72,9 @@ protected:
 
 TEST_F(LongerScenes, ATitleDoesNotNameWhatHappensOnlyOnTheWay) {
     actServerThatRejoins();
-    EXPECT_EQ(source_->title(), "Changing the members of a Raft cluster");
+    EXPECT_EQ(source_->title(), "Raft, step by step: 2 changes of members and a crash");
     actPausedLastCopy();
-    EXPECT_EQ(source_->title(), "Raft under faults: a pause and 2 crashes");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a pause and 2 crashes");
 }
 
 TEST_F(LongerScenes, AShortVideoKeepsEveryCommandOfItsAuthor) {
@@ -177,7 +177,7 @@ TEST_F(LongerScenes, ARemovedServerNeitherCountsNorChangesTheEnd) {
     static_cast<void>(
         source_->picture(stepWith("cannot win").moment, source_->look({960, 540}, {scene::Part::stage}), true));
     EXPECT_FALSE(scene::factsOf(source_->maker().frame()).joint) << "only the removed server is still in that phase";
-    EXPECT_EQ(source_->title(), "When faults meet a change of members");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a change of members and 2 crashes");
 }
 
 TEST_F(LongerScenes, AShortVideoShowsTheRepairAndKeepsAFewWordsOfReasons) {
@@ -205,7 +205,7 @@ TEST_F(LongerScenes, AHandoverBeforeAPartitionIsOnlyHowTheSceneBegins) {
            {"at": 461.64, "do": "submit", "server": "leader", "command": "set zone west"},
            {"at": 854.312, "do": "healAll"})",
         218, 5);
-    EXPECT_EQ(source_->title(), "Raft under faults: a handover and a partition");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a handover and a partition");
     EXPECT_FALSE(has({texts().back()}, "lacks")) << "its picture has equal logs";
 }
 
@@ -280,7 +280,7 @@ TEST_F(LongerScenes, ARestartBehindAPartitionIsToldOnce) {
            {"event": 157, "time": 936407, "do": "healAll"})",
         216, 5);
     EXPECT_TRUE(has(texts(StepsFor::figure), "S1 restarts. It is still cut off from the leader. S2 asks"));
-    EXPECT_EQ(source_->title(), "Raft under faults: a partition and a crash");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a crash");
 }
 
 TEST_F(LongerScenes, ChangesOfTheNetworkInOneMomentAreToldByTheirResult) {
@@ -328,7 +328,8 @@ TEST_F(LongerScenes, ACandidateThatCountsTheOldVotersIsSaidToHaveMissedTheChange
            {"at": 400, "do": "stop", "server": 4})",
         230, 4, R"({"jointConsensus": true})");
     EXPECT_TRUE(has(texts(), "only 1 of 4 servers. It has missed the change of members."));
-    EXPECT_EQ(source_->title(), "Changing the members of a Raft cluster") << "the shutdown of S4 is no fault";
+    EXPECT_EQ(source_->title(), "Raft, step by step: a change of members and a partition")
+        << "the shutdown of S4 is no fault";
 }
 
 TEST_F(LongerScenes, ALeaderThatCrashesWithAnotherServerLeavesItsClientWaiting) {
@@ -383,7 +384,7 @@ TEST_F(LongerScenes, APanelTellsAsPastThatAMajorityWasMissing) {
 
 TEST_F(LongerScenes, AShutdownAfterAHandoverIsNowhereACrash) {
     actShutdownBesidePause();
-    EXPECT_EQ(source_->title(), "A leader hands over before it is shut down");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a handover and a pause");
     EXPECT_FALSE(has(texts(), "crash"));
     EXPECT_FALSE(has(texts(), "sent before it stopped")) << "the catch-up names that entry";
 }
@@ -488,7 +489,6 @@ TEST_F(LongerScenes, ARestartThatIsTheSubjectSaysWhatTheDiskHasKept) {
            {"event": 78, "time": 751188, "do": "restart", "server": 1},
            {"event": 83, "time": 795357, "do": "healAll"})",
         107, 3);
-    EXPECT_EQ(source_->title(), "A restarted server must learn again what is committed");
     EXPECT_TRUE(has(texts(), "S1 restarts. Its disk has kept term, vote and log, but not its commit index."));
 }
 
@@ -512,7 +512,6 @@ TEST_F(LongerScenes, ACommitShowsNoAnswerOfALearner) {
            {"event": 64, "time": 583841, "do": "resume", "server": 2})",
         85, 3);
     EXPECT_EQ(sendersIn(arrowsOfStep("lock=a is committed. S2 and S3 are a majority.")), std::set<raft::ServerId>{2});
-    EXPECT_EQ(source_->title(), "A voter becomes a learner, and no longer counts");
 }
 
 TEST_F(LongerScenes, ACommandThatWillBeCommittedIsNotShownOnlyAsLost) {

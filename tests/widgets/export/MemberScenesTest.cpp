@@ -122,7 +122,7 @@ TEST_F(MemberScenes, ARefusalAfterAHealingDoesNotTakeTheTitle) {
            {"event": 22, "time": 244083, "do": "submit", "server": "leader", "command": "set x 1"},
            {"event": 50, "time": 356081, "do": "stop", "server": 3}, {"event": 93, "time": 1020508, "do": "healAll"})",
         139, 5);
-    EXPECT_EQ(source_->title(), "No election without a majority");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a crash");
 }
 
 TEST_F(MemberScenes, ATitleDoesNotNameAStepThatIsUnticked) {

@@ -261,7 +261,7 @@ TEST_F(MixedScenes, AMovedPartitionIsOneStepAndKeepsItsSidesTogether) {
         100, 5);
     EXPECT_FALSE(has(texts(), "The network heals."));
     EXPECT_EQ(source_->sidesTogether(), (std::vector<raft::ServerId>{2, 3, 1, 4, 5}));
-    EXPECT_EQ(source_->title(), "Raft under faults: changing partitions");
+    EXPECT_EQ(source_->title(), "Raft, step by step: changing partitions");
 }
 
 TEST_F(MixedScenes, TheCommitOfAStuckCommandKeepsItsPicture) {

@@ -54,7 +54,6 @@ TEST_F(RepairScenes, ARestartFromASnapshotEndsWithTheReplay) {
            {"event": 106, "time": 934494, "do": "stop", "server": 1},
            {"event": 120, "time": 1097498, "do": "restart", "server": 1})",
         156);
-    EXPECT_EQ(source_->title(), "A server restarts from its snapshot");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
         EXPECT_TRUE(has({told.back()}, "applies y=3 again")) << raft::listOf(told, "\n");
 }

@@ -297,7 +297,9 @@ void ExportDialog::showPlan(const std::shared_ptr<PlannedExport>& plan, const QS
     aheadHint_->setVisible(plan->source && isRun() && plan->source->to() > session_.shown());
     // An export can go on beyond the window's moment, and what happens there can change its title.
     if (plan->source && isRun() && plan->settings.ownTitle.empty())
-        ownTitle_->setPlaceholderText(QString::fromStdString(plan->source->title()));
+        ownTitle_->setPlaceholderText(choices_->kind() == ExportKind::video && plan->source->heading().empty()
+                                          ? tr("Type one to show it")
+                                          : QString::fromStdString(plan->source->title()));
     if (!problem.isEmpty())
         return;
     const auto frames = static_cast<int>(lengthOf(plan->film));

@@ -61,6 +61,7 @@ struct Picture {
 
 struct Page {
     bool isTitle = false;
+    /// If it has no paragraphs, the body is the slide's title in outlines and for screen readers.
     TextBox title{};
     TextBox body{};
     /// Only the first can have a clip.

@@ -178,11 +178,12 @@ QString filled(const char* file, const std::map<std::string, QString>& values) {
 
 QString slideXml(const Page& page, const QString& language) {
     // The templates give the slide's own group the id 1, its text 3, its clip 4, and the clip's still 5.
-    QString shapes =
-        textBoxXml(page.title, 2, "Title", page.isTitle ? R"(type="ctrTitle")" : R"(type="title")", language);
+    const char* title = page.isTitle ? R"(type="ctrTitle")" : R"(type="title")";
+    const char* body = page.isTitle ? R"(type="subTitle" idx="1")" : R"(idx="1")";
+    const bool hasTitle = !page.title.paragraphs.empty();
+    QString shapes = hasTitle ? textBoxXml(page.title, 2, "Title", title, language) : QString();
     if (!page.body.paragraphs.empty())
-        shapes +=
-            textBoxXml(page.body, 3, "Text", page.isTitle ? R"(type="subTitle" idx="1")" : R"(idx="1")", language);
+        shapes += textBoxXml(page.body, 3, "Text", hasTitle ? body : title, language);
     QString timing;
     int id = 4;
     for (std::size_t i = 0; i < page.pictures.size(); ++i) {

@@ -53,11 +53,14 @@ raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, raft::Bra
     return best;
 }
 
+bool isWrittenLikeTitle(const std::string& fileName) {
+    return std::any_of(fileName.begin(), fileName.end(),
+                       [](char each) { return each == ' ' || static_cast<unsigned char>(each) > 0x7F; });
+}
+
 std::string proposedTitle(const std::string& fileName, const raft::Timeline& timeline, raft::EventIndex events,
                           const Words& words, const std::function<bool(raft::EventIndex)>& isUnticked) {
-    // "Week 3" is meant as a title, but "B-even-split" is only a file's name.
-    const auto isOfTitle = [](char each) { return each == ' ' || static_cast<unsigned char>(each) > 0x7F; };
-    if (std::any_of(fileName.begin(), fileName.end(), isOfTitle))
+    if (isWrittenLikeTitle(fileName))
         return fileName;
     // Another program's run is best known by its file.
     const auto has = [&](std::uint16_t mark) {

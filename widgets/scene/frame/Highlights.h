@@ -11,7 +11,10 @@
 /// Summarizes a run as a whole.
 namespace scene {
 
-/// A title for a run that has none. That is the name of its file if it is written like a title, unlike "run-2".
+/// "Week 3" is meant as a title, but "run-2" is only a file's name.
+bool isWrittenLikeTitle(const std::string& fileName);
+
+/// A title for a run that has none. That is the name of its file if it is written like a title.
 /// Otherwise it is the subject of the first `events` events, without the steps that the author has unticked.
 std::string proposedTitle(const std::string& fileName, const raft::Timeline& timeline, raft::EventIndex events,
                           const Words& words, const std::function<bool(raft::EventIndex)>& isUnticked = {});

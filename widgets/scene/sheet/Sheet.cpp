@@ -213,14 +213,19 @@ const std::vector<const char*>& partNames() {
 }
 
 std::map<Part, Rect> arranged(const SheetLook& look, const SheetNeeds& needs) {
-    if (look.slide)
-        return {{Part::title, look.slide->title}, {Part::stage, look.slide->stage}, {Part::sentence, look.slide->text}};
-    return Arranger(look, needs).places();
+    if (!look.slide)
+        return Arranger(look, needs).places();
+    std::map<Part, Rect> places{{Part::stage, look.slide->stage}, {Part::sentence, look.slide->text}};
+    if (look.parts.contains(Part::title))
+        places[Part::title] = look.slide->title;
+    return places;
 }
 
 SheetLook asSlide(SheetLook look, const SlideNeeds& needs, const TextMeasure& measure) {
     look.slide = slideLayout(look.size, needs, look.options.layout, measure);
-    look.parts = {Part::title, Part::stage, Part::sentence};
+    look.parts = {Part::stage, Part::sentence};
+    if (needs.hasTitle)
+        look.parts.insert(Part::title);
     look.theme = presented(look.theme);
     look.options.presentation = true;
     look.options.textScale = look.slide->textScale;

@@ -15,6 +15,7 @@ namespace {
 
 // In pixels of a slide that is kSlideHeight high.
 constexpr double kSlideTitle = 54;
+constexpr double kAboveStage = 12;
 constexpr double kLargestSlideFont = 28;
 constexpr double kSmallestSlideFont = 20;
 /// On a narrower slide, everything is smaller.
@@ -156,7 +157,8 @@ SlideLayout slideLayout(Size size, const SlideNeeds& needs, Layout layout, const
 
     SlideLayout slide;
     slide.text = {size.width - width, size.height - height, width, height};
-    slide.title = {0, 0, isBeside ? slide.text.x : size.width, std::round(kSlideTitle * unit)};
+    slide.title = {0, 0, isBeside ? slide.text.x : size.width,
+                   std::round((needs.hasTitle ? kSlideTitle : kAboveStage) * unit)};
     slide.stage = {0, slide.title.height, slide.title.width,
                    (isBeside ? size.height : slide.text.y) - slide.title.height};
     slide.fontSize = font * unit;

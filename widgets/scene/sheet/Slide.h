@@ -13,6 +13,8 @@ namespace scene {
 struct SlideNeeds {
     StageRoom room;
     std::vector<SlideText> texts;
+    /// Without a title, the stage gets its room.
+    bool hasTitle = true;
 };
 
 /// Collects those needs. Only known events count.

@@ -67,7 +67,7 @@ void FrameWriter::addFrame(double speed) {
 
 /// Lost messages fade out while the moment is shown.
 void FrameWriter::stay(double seconds, double speed, double lossesStay) {
-    const double settled = (due_ + lossesStay) * rate_;
+    const double settled = std::round((due_ + lossesStay) * rate_);
     due_ += seconds;
     while (isDue()) {
         const bool isSettled = static_cast<double>(script_.frames.size()) >= settled;
@@ -82,7 +82,10 @@ bool FrameWriter::open(const Beats& beats, const ScriptPlan& plan, raft::EventIn
         return false;
     }
     timeline_.seek(moment);
-    script_.texts.push_back({plan.title, below});
+    if (!plan.title.empty())
+        script_.texts.push_back({plan.title, below});
+    else
+        script_.texts.push_back(below.empty() ? beats.front().text : SheetText{below});
     stay(timeOfTitle(plan), kOpeningSpeed, 0);
     return true;
 }

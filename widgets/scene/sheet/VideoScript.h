@@ -71,6 +71,7 @@ struct ScriptPlan {
     raft::EventIndex preview = 0;
     /// Whether the user has chosen that moment. Otherwise only a video of captions opens with it.
     bool opensThere = false;
+    /// If it is empty, the video opens with its first text.
     std::string title;
     /// Frames per second.
     int rate = 30;
