@@ -186,7 +186,8 @@ double snapshotWidth(const EntryFact& last, double height, CellFonts fonts, cons
 
 void drawSnapshot(Sketch& sketch, const Rect& place, const EntryFact& last, CellFonts fonts, const Words& words) {
     const TermColors& colors = sketch.theme().term(last.term);
-    const double sheet = std::min(kSheetEdge, place.width / 8);
+    // In a narrow place, the words need the room.
+    const double sheet = std::min(kSheetEdge, place.width / 16);
     for (const double part : {0.35, 0.6})
         sketch.box(
             {place.x + sheet * (part > 0.5 ? 1 : 0), place.y + place.height * 0.1, 2 * sheet, place.height * 0.8}, 2,
@@ -212,7 +213,9 @@ void drawSnapshot(Sketch& sketch, const Rect& place, const EntryFact& last, Cell
     //: Short for "snapshot", in a narrow cell of a log
     const std::string word = words.say(QT_TRANSLATE_NOOP("text", "snap"));
     const std::string label = last.index == 1 ? word : "1–" + std::to_string(last.index);
-    if (last.term > 0 && cellWidth(last.term, label, front.height, fonts, sketch.measure()) <= front.width)
+    // The word may come as close to the edges as a command does.
+    if (last.term > 0 &&
+        cellWidth(last.term, label, front.height, fonts, sketch.measure()) <= front.width + kCellPadding / 2)
         writeCell(sketch, front, last.term, label, fonts, colors.ink);
     else
         sketch.centeredText(front.center(), rangeLabel(last.index, front.width - 2, font, sketch.measure()), font,

@@ -134,6 +134,7 @@ LegendMarks marksIn(const Picture& picture, const Frame& frame) {
     const StageFacts facts = factsOf(frame);
     std::set<Id> things;
     std::map<Id, std::string> tags;
+    std::map<Id, double> widths;
     std::size_t serverTexts = 0;
     for (const Layer& layer : picture.layers) {
         for (const Primitive& each : layer.primitives) {
@@ -143,6 +144,8 @@ LegendMarks marksIn(const Picture& picture, const Frame& frame) {
                 things.insert(each.id);
             if (const auto* text = std::get_if<Text>(&each.shape); text && each.id.subject == Subject::lostEntry)
                 tags[each.id] = text->text;
+            if (each.id.subject == Subject::snapshot)
+                widths[each.id] = std::max(widths[each.id], bounds(each).width);
             serverTexts += each.id.subject == Subject::server && std::holds_alternative<Text>(each.shape) ? 1 : 0;
         }
     }
@@ -162,7 +165,7 @@ LegendMarks marksIn(const Picture& picture, const Frame& frame) {
             for (std::size_t item = 0; item < kFigureSamples.size(); ++item) {
                 if (std::visit(isAlike, kFigureSamples[item].sample, sample) &&
                     marks.try_emplace(item, exampleOf(id, cluster, facts)).second)
-                    marks[item].tag = tags[id];
+                    std::tie(marks[item].tag, marks[item].width) = std::pair(tags[id], widths[id]);
             }
         }
     }

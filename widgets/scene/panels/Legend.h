@@ -36,6 +36,8 @@ struct LegendExample {
     std::uint64_t number = 0;
     /// What the tag of a replaced entry says.
     std::string tag{};
+    /// How wide a snapshot is drawn, which decides its words; 0 for other things.
+    double width = 0;
 };
 
 /// Items of a figure's legend, in the order in which they are shown.

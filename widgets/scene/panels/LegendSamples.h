@@ -84,7 +84,12 @@ public:
     }
 
     void snapshot(const Rect& place) const {
-        drawSnapshot(sketch_, cellIn(place), {isForFigure_ ? example_.number : 12, isForFigure_ ? example_.term : 1},
+        // The example's width is that of its front sheet.
+        constexpr double kSheetsBehind = 8;
+        Rect cell = cellIn(place);
+        if (example_.width > 0)
+            cell = around(cell.center(), std::min(cell.width, example_.width + kSheetsBehind), cell.height);
+        drawSnapshot(sketch_, cell, {isForFigure_ ? example_.number : 12, isForFigure_ ? example_.term : 1},
                      cellFonts(), words_);
     }
     void configuration(const Rect& place) const {
