@@ -32015,8 +32015,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Er hatte Index %2 vermutet und versucht nach einer Ablehnung %1.</translation>
     </message>
     <message>
-        <source>%3 rejects a message from %1, because term %2 has begun. %1 steps down.</source>
-        <translation>%3 lehnt eine Nachricht von %1 ab, weil Term %2 begonnen hat. %1 tritt zurück.</translation>
+        <source>%3 has the higher term %2, and rejects a message from %1. %1 steps down.</source>
+        <translation>%3 lehnt eine Nachricht von %1 ab, weil er im höheren Term %2 ist. %1 tritt zurück.</translation>
     </message>
     <message>
         <source>%1 must catch up first.</source>
@@ -32286,6 +32286,42 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Joint consensus needs both majorities</source>
         <translation>Joint Consensus braucht beide Mehrheiten</translation>
+    </message>
+    <message>
+        <source>Its disk has kept term %1.</source>
+        <translation>Seine Platte hat Term %1 behalten.</translation>
+    </message>
+    <message>
+        <source>Its disk has kept term %1, which is higher than the leader&apos;s.</source>
+        <translation>Seine Platte hat Term %1 behalten, und der ist höher als der des Leaders.</translation>
+    </message>
+    <message>
+        <source>It does not see %1, which is not committed.</source>
+        <translation>Er sieht %1 nicht, denn das ist nicht committet.</translation>
+    </message>
+    <message>
+        <source>The leader has a majority without %1.</source>
+        <translation>Der Leader hat auch ohne %1 eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>A snapshot holds only what is committed, so the log keeps %1.</source>
+        <translation>Ein Snapshot enthält nur, was committet ist, also behält das Log %1.</translation>
+    </message>
+    <message>
+        <source>The log keeps %1, because %2 has not heard of that commit.</source>
+        <translation>Das Log behält %1, weil %2 von diesem Commit noch nichts weiß.</translation>
+    </message>
+    <message>
+        <source>The entry comes from the new leader %1, but keeps its term %2.</source>
+        <translation>Der Eintrag kommt vom neuen Leader %1, behält aber seinen Term %2.</translation>
+    </message>
+    <message>
+        <source>The entries come from the new leader %1, but keep their term %2.</source>
+        <translation>Die Einträge kommen vom neuen Leader %1, behalten aber ihren Term %2.</translation>
+    </message>
+    <message>
+        <source>But a majority has already given its votes of term %2 to %1.</source>
+        <translation>Aber eine Mehrheit hat ihre Stimmen in Term %2 schon %1 gegeben.</translation>
     </message>
 </context>
 </TS>

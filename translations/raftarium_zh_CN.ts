@@ -31983,8 +31983,8 @@ Click to go to the event that wrote it.</source>
         <translation>它原先猜测索引 %2，被拒后改试 %1。</translation>
     </message>
     <message>
-        <source>%3 rejects a message from %1, because term %2 has begun. %1 steps down.</source>
-        <translation>任期 %2 已经开始，所以 %3 拒绝了 %1 的消息。%1 退位。</translation>
+        <source>%3 has the higher term %2, and rejects a message from %1. %1 steps down.</source>
+        <translation>%3 已处于更高的任期 %2，所以拒绝了 %1 的消息。%1 退位。</translation>
     </message>
     <message>
         <source>%1 must catch up first.</source>
@@ -32254,6 +32254,42 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Joint consensus needs both majorities</source>
         <translation>联合共识需要两个多数派</translation>
+    </message>
+    <message>
+        <source>Its disk has kept term %1.</source>
+        <translation>它的磁盘保留了任期 %1。</translation>
+    </message>
+    <message>
+        <source>Its disk has kept term %1, which is higher than the leader&apos;s.</source>
+        <translation>它的磁盘保留了任期 %1，这高于领导者的任期。</translation>
+    </message>
+    <message>
+        <source>It does not see %1, which is not committed.</source>
+        <translation>它看不到尚未提交的 %1。</translation>
+    </message>
+    <message>
+        <source>The leader has a majority without %1.</source>
+        <translation>没有 %1，领导者也有多数派。</translation>
+    </message>
+    <message>
+        <source>A snapshot holds only what is committed, so the log keeps %1.</source>
+        <translation>快照只包含已提交的内容，所以日志保留 %1。</translation>
+    </message>
+    <message>
+        <source>The log keeps %1, because %2 has not heard of that commit.</source>
+        <translation>%2 还不知道这次提交，所以日志保留 %1。</translation>
+    </message>
+    <message>
+        <source>The entry comes from the new leader %1, but keeps its term %2.</source>
+        <translation>条目来自新领导者 %1，但保留其任期 %2。</translation>
+    </message>
+    <message>
+        <source>The entries come from the new leader %1, but keep their term %2.</source>
+        <translation>这些条目来自新领导者 %1，但保留其任期 %2。</translation>
+    </message>
+    <message>
+        <source>But a majority has already given its votes of term %2 to %1.</source>
+        <translation>但多数派已经把任期 %2 的选票投给了 %1。</translation>
     </message>
 </context>
 </TS>

@@ -61,6 +61,17 @@ constexpr std::array<const char*, 4> kBlocked{QT_TRANSLATE_NOOP("text", "%1 no l
 constexpr const char* kNoneBlocked = QT_TRANSLATE_NOOP("text", "Messages are no longer blocked.");
 constexpr const char* kFewerBlocked = QT_TRANSLATE_NOOP("text", "Fewer messages are blocked.");
 
+/// A restart could be expected to reset the term. `isAlone` says that nothing else is said of it.
+Text keptTermText(const Cluster& cluster, ServerId id, bool isAlone) {
+    const Term term = cluster.server(id).persistent.currentTerm;
+    const ServerId leader = knownLeader(cluster);
+    if (cluster.findHost(id)->isGuest() || term == 0)
+        return {};
+    if (leader != 0 && term > cluster.server(leader).persistent.currentTerm)
+        return {kKeepsHigherTerm, {number(term)}};
+    return isAlone ? Text(kKeepsTerm, {number(term)}) : Text();
+}
+
 class ActionTeller {
 public:
     explicit ActionTeller(const Telling& telling)
@@ -100,6 +111,8 @@ private:
         else if (telling_.isSound && action_.is<action::Restart>() &&
                  cluster_.server(id).persistent.log.lastIndex() > 0)
             addSentences(step.text, kKeptOnDisk);
+        if (telling_.isSound && action_.is<action::Restart>())
+            addSentences(step.text, keptTermText(cluster_, id, step.text.next.empty()));
         addSentences(step.text, unopposedText(cluster_, id));
         // That is why its term is about to jump. A pre-vote names a term that has not begun.
         const auto hasWaited = [this, id](const InFlight& each) {
@@ -374,6 +387,8 @@ bool isAboutBlockade(const Text& text) {
     return text.source == kNoneBlocked || text.source == kFewerBlocked ||
            std::any_of(kBlocked.begin(), kBlocked.end(), [&text](const char* each) { return text.source == each; });
 }
+
+bool tellsWhatIsKept(const Text& text) { return text.source == kKeptOnDisk || text.source == kKeepsTerm; }
 
 bool isTampering(const Action& action) {
     const auto* stop = action.as<action::Stop>();

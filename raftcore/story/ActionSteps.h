@@ -8,6 +8,9 @@
 namespace raft::story {
 
 /// What a restart says if the server has missed nothing. A short story can do without it.
+inline constexpr const char* kKeepsTerm = QT_TRANSLATE_NOOP("text", "Its disk has kept term %1.");
+inline constexpr const char* kKeepsHigherTerm =
+    QT_TRANSLATE_NOOP("text", "Its disk has kept term %1, which is higher than the leader's.");
 inline constexpr const char* kKeptOnDisk =
     QT_TRANSLATE_NOOP("text", "Its disk has kept term, vote and log, but not its commit index.");
 
@@ -19,6 +22,9 @@ void tellAction(const Telling& telling);
 
 /// Names the rule that servers leave out; empty if they keep all.
 Text defectsText(const Cluster& cluster);
+
+/// Whether a sentence says only what every restart keeps.
+bool tellsWhatIsKept(const Text& text);
 
 /// Whether the action takes away what Raft relies on: it makes up a message, or takes from a disk what was written.
 bool isTampering(const Action& action);

@@ -100,6 +100,20 @@ void Clients::beginRead(const Telling& telling, const Request& request) {
     }
 }
 
+/// Why a read does not return a newer value that its server's log has. Empty if there is none.
+static Text unseenWriteText(const Cluster& cluster, const Request& request) {
+    constexpr Index kMostLookedAt = 10;
+    const Log& log = cluster.server(request.server).persistent.log;
+    const Index committed = cluster.committed().lastIndex();
+    for (Index index = committed + 1; log.has(index) && index <= committed + kMostLookedAt; ++index) {
+        const Command* command = log.at(index).command();
+        if (request.read && command && command->kind == CommandKind::set && command->key == request.command->key)
+            return {QT_TRANSLATE_NOOP("text", "It does not see %1, which is not committed."),
+                    {commandNames({{index, log.at(index)}})}};
+    }
+    return {};
+}
+
 void Clients::endRead(const Telling& telling, const Request& request, const Latest& latest) {
     const std::string server = telling.cluster.nameOf(request.server);
     const std::string key = shortened(printable(request.command->key), 24);
@@ -124,6 +138,8 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
             addSentences(text,
                          {QT_TRANSLATE_NOOP("text", "%1 holds the entry, but does not know yet that it is committed."),
                           {server}});
+        if (!isStale)
+            addSentences(text, unseenWriteText(telling.cluster, request));
         if (telling.reason(Reason::readLocally))
             addSentences(text, {QT_TRANSLATE_NOOP("text", "This is a local read: %1 does not check with the others."),
                                 {server}});

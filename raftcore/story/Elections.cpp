@@ -131,7 +131,7 @@ void Elections::observe(const Telling& telling) {
     if (StoryStep* restart = telling.actionStep(); restart && state.id == crashedLeader_ &&
                                                    restart->text.source == kRestarts && !telling.host->isGuest() &&
                                                    telling.isSound) {
-        std::erase(restart->text.next, Text(kKeptOnDisk));
+        std::erase_if(restart->text.next, tellsWhatIsKept);
         restart->text.next.insert(restart->text.next.begin(), {kLedBefore, {telling.name()}});
     }
     if (role == Role::candidate || role == Role::preCandidate) {
@@ -192,6 +192,15 @@ static Text firstCandidateText(const Telling& telling, Role before) {
     return {kHearsNoLeader, arguments};
 }
 
+/// A server that has missed an election can ask for its term. Empty if the event's candidate does not.
+static Text takenTermText(const Telling& telling) {
+    const ServerId leader = knownLeader(telling.cluster);
+    if (leader == 0 || !telling.isSound || !isPredictable(telling.cluster) ||
+        telling.cluster.server(leader).persistent.currentTerm != telling.state().persistent.currentTerm)
+        return {};
+    return {kTermIsTaken, {telling.cluster.nameOf(leader), number(telling.state().persistent.currentTerm)}};
+}
+
 /// Whether a server has committed a configuration without the event's server, which has not heard of it.
 static bool isRemoved(const Telling& telling) {
     const auto hasRemoved = [&telling](const Host& host) {
@@ -248,7 +257,8 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
         if (attempts_ > 0 && !isByHand && !telling.reason(Reason::electionTransferred))
             tryAgain(telling);
         else if (isByHand || !ignored_.contains(id))
-            telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id});
+            addSentences(telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id}).text,
+                         takenTermText(telling));
         // A server that is behind can ask for a term that has had its winner.
         attempts_ = term_ <= won_ ? 1 : attempts_ + 1;
         first_ = id;

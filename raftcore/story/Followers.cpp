@@ -76,6 +76,18 @@ void Followers::tellLastMessage(const Telling& telling) {
     telling.tell(StoryKind::detail, std::move(text), {telling.host->id()}, std::move(commands));
 }
 
+/// Why the log still has commands after a snapshot. Empty if it has none that are open.
+static Text leftOutOfSnapshotText(const Telling& telling) {
+    const ServerState& state = telling.state();
+    const std::vector<IndexedEntry> open = commandsFrom(state.persistent.log, state.commitIndex + 1);
+    if (open.empty() || !telling.event.action)
+        return {};
+    return {open.front().index > telling.cluster.committed().lastIndex()
+                ? QT_TRANSLATE_NOOP("text", "A snapshot holds only what is committed, so the log keeps %1.")
+                : QT_TRANSLATE_NOOP("text", "The log keeps %1, because %2 has not heard of that commit."),
+            {commandNames(open), telling.name()}};
+}
+
 void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>& deleted) {
     const Event& event = telling.event;
     // Whoever drops or delays entries wants to see them sent again, unless a copy is on its way.
@@ -100,6 +112,7 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
                 : QT_TRANSLATE_NOOP("text",
                                     "%1 takes a snapshot of its state, which stands for its log up to entry %2."),
             {number(discards ? telling.state().persistent.log.baseIndex() : lastIncluded)});
+        addSentences(telling.steps.back().text, leftOutOfSnapshotText(telling));
     }
     followRead(telling);
     followRestart(telling);
@@ -270,6 +283,15 @@ static Text waitingEntryText(const Telling& telling) {
     return {kWaitsForNewEntry, {commandNames({{last, log.at(last)}})}};
 }
 
+/// Names the sender of entries that an earlier leader has written. Empty unless they are all of one such term.
+static Text inheritedText(const Telling& telling, const std::vector<IndexedEntry>& got) {
+    if (got.empty() || got.front().entry.term != got.back().entry.term ||
+        got.back().entry.term >= telling.state().persistent.currentTerm)
+        return {};
+    return counted(got.size(), kInheritedEntry, kInheritedEntries,
+                   {telling.cluster.nameOf(telling.sender()), number(got.back().entry.term)});
+}
+
 void Followers::checkCaughtUp(const Telling& telling) {
     const Log& log = telling.state().persistent.log;
     const ServerId leader = telling.sender();
@@ -302,7 +324,8 @@ void Followers::checkCaughtUp(const Telling& telling) {
         addSentences(text, {kLearnerDoesNotCount, {telling.name()}});
     if (!repair.deleted.empty())
         addSentences(text, {kHasDeleted, {telling.name(), commandNamesBeside(repair.deleted, got)}});
-    addSentences(text, waitingEntryText(telling));
+    const Text waiting = waitingEntryText(telling);
+    addSentences(text, waiting.empty() && text.next.empty() ? inheritedText(telling, got) : waiting);
     telling.tell(StoryKind::caughtUp, std::move(text), {telling.host->id()}, got);
 }
 

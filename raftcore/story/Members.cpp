@@ -51,7 +51,9 @@ static ServerSet wantedVoters(const Telling& telling) {
 }
 
 /// Two lists of voters would leave the comparing to the reader.
-static void nameDifference(const Telling& telling, const ServerSet& before) {
+static void nameDifference(const Telling& telling, const Configuration& earlier) {
+    const ServerSet& before = earlier.voters;
+    const ServerSet members = earlier.members();
     const ServerSet wanted = wantedVoters(telling);
     StoryStep* step = telling.actionStep();
     if (wanted.empty() || !step || !telling.isSound)
@@ -61,6 +63,8 @@ static void nameDifference(const Telling& telling, const ServerSet& before) {
     const std::vector<std::string> names{serverNames(added, telling.cluster), serverNames(removed, telling.cluster)};
     if (added.size() == 1 && removed.size() == 1)
         step->text = {kReplacesVoter, names};
+    else if (removed.empty() && added.size() == 1 && !members.contains(*added.begin()))
+        step->text = {kIsToJoin, {names.front()}};
     else if (!added.empty() && removed.empty())
         step->text = counted(added.size(), QT_TRANSLATE_NOOP("text", "An operator asks to make %1 a voter."),
                              QT_TRANSLATE_NOOP("text", "An operator asks to make %1 voters."), {names.front()});
@@ -81,8 +85,7 @@ static void tellFailedTransfer(const Telling& telling, const Because& because) {
 void Members::observe(const Telling& telling) {
     // A refused request changes nothing, so it is compared with the voters in force. Those can be an open change's.
     if (telling.event.action && telling.host)
-        nameDifference(telling, telling.reason(Reason::changeRefused) ? telling.state().configuration.voters
-                                                                      : committed_.voters);
+        nameDifference(telling, telling.reason(Reason::changeRefused) ? telling.state().configuration : committed_);
     // A leader that is the only voter commits an entry as it appends it.
     const ServerSet learnersBefore = committed_.learners;
     if (telling.cluster.committed().lastIndex() > searched_)

@@ -73,6 +73,10 @@ inline constexpr const char* kBackTooLate = QT_TRANSLATE_NOOP("text", "But its n
 inline constexpr const char* kIsStillCutOff = QT_TRANSLATE_NOOP("text", "%1 is still cut off from the leader.");
 inline constexpr const char* kCanElectAgain = QT_TRANSLATE_NOOP("text", "A majority can elect a leader again.");
 inline constexpr const char* kHasCaughtUp = QT_TRANSLATE_NOOP("text", "%1 has caught up: it got %2.");
+inline constexpr const char* kInheritedEntry =
+    QT_TRANSLATE_NOOP("text", "The entry comes from the new leader %1, but keeps its term %2.");
+inline constexpr const char* kInheritedEntries =
+    QT_TRANSLATE_NOOP("text", "The entries come from the new leader %1, but keep their term %2.");
 inline constexpr const char* kSendsSnapshot =
     QT_TRANSLATE_NOOP("text", "%1 no longer has the entries that it wants to send to %2, and sends its snapshot.");
 inline constexpr const char* kGoesDown = QT_TRANSLATE_NOOP("text", "%1 goes down.");
@@ -101,6 +105,8 @@ inline constexpr const char* kTimersAligned =
     QT_TRANSLATE_NOOP("text", "The election timers are set to run out together.");
 inline constexpr const char* kWasCandidate =
     QT_TRANSLATE_NOOP("text", "%1 was a candidate, with %2 of the %3 votes that it needed.");
+inline constexpr const char* kTermIsTaken =
+    QT_TRANSLATE_NOOP("text", "But a majority has already given its votes of term %2 to %1.");
 inline constexpr const char* kRivalGivesUp =
     QT_TRANSLATE_NOOP("text", "%1 hears from the winner %2, and becomes a follower.");
 inline constexpr const char* kVotesForStopped =
@@ -127,7 +133,7 @@ inline constexpr const char* kHearsOfTermFrom =
 inline constexpr const char* kTimesOutAndDeposes =
     QT_TRANSLATE_NOOP("text", "%3 times out, and asks for votes in term %2. %1 hears of that, and steps down.");
 inline constexpr const char* kRejectsOldLeader =
-    QT_TRANSLATE_NOOP("text", "%3 rejects a message from %1, because term %2 has begun. %1 steps down.");
+    QT_TRANSLATE_NOOP("text", "%3 has the higher term %2, and rejects a message from %1. %1 steps down.");
 inline constexpr const char* kTakesOverLate =
     QT_TRANSLATE_NOOP("text", "Only now does %1 get the request to take over, and so it asks for votes in term %2.");
 inline constexpr const char* kTakesOver =

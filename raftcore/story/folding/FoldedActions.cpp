@@ -89,7 +89,7 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned&
         // The first aside of a restart is about that one server.
         const std::vector<Text>& asides = run.back().text.next;
         for (std::size_t i = 0; i < asides.size(); ++i) {
-            if (asides[i].source != kKeptOnDisk && asides[i].source != kLedBefore &&
+            if (!tellsWhatIsKept(asides[i]) && asides[i].source != kKeepsHigherTerm && asides[i].source != kLedBefore &&
                 asides[i].source != kTimerBeginsAgain && (i > 0 || all.commands.empty()))
                 addSentences(all.text, asides[i]);
         }

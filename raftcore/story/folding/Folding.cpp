@@ -356,7 +356,7 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
         if (followsAction && text.source == kBeginsJoint)
             text.source = kBeginsJointInShort;
         if (text.next.size() > 1 && !learnsCommitsLater(StepRun(steps).subspan(i)) &&
-            text.next.front().source == kKeptOnDisk)
+            tellsWhatIsKept(text.next.front()))
             text.next.erase(text.next.begin());
         const auto isCounted = [&](const Text& each) {
             return each.source == kReachesOnly && i > 0 &&

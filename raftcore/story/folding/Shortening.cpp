@@ -60,7 +60,7 @@ static int importanceOf(const StoryStep& step) {
         step.text.source == kTakesOverLate || step.text.source == kChangeIsStuck ||
         says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);
-    if (says(step.text, kAbsentVoteCounts))
+    if (says(step.text, kAbsentVoteCounts) || says(step.text, kTermIsTaken))
         return importanceOf(Kind::mistake);
     if (step.text.source == kTakesOver)
         return importanceOf(Kind::read);
@@ -317,7 +317,7 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
             const StoryStep& after = steps[i + 1];
             // The picture of a command's arrival shows little, so it gives way in any case.
             const int crowd = steps[i].kind == Kind::command ? 0 : static_cast<int>(taken[i] + taken[i + 1]);
-            const int both = importanceOf(steps[i].kind) + importanceOf(after) + crowd * importanceOf(Kind::command);
+            const int both = importanceOf(steps[i]) + importanceOf(after) + crowd * importanceOf(Kind::command);
             const bool fits = steps[i].kind == Kind::command ? after.kind != Kind::standing
                                                              : steps[i].kind == Kind::action && after.isOutcome();
             if (fits && !kept.contains(steps[i].event) && !joinedTo.contains(after.event) && (!least || both <= *least))

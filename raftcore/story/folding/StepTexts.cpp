@@ -57,8 +57,13 @@ Text firstSentenceOf(Text text) {
     return text;
 }
 
+static bool tellsInheritance(const Text& aside) {
+    return aside.source == kInheritedEntry || aside.source == kInheritedEntries;
+}
+
 Text briefTextOf(const StoryStep& step) {
     Text text = step.text;
+    std::erase_if(text.next, tellsInheritance);
     // That several can crash at once is rather the point than an aside.
     const bool isOfSeveral = text.source == kSeveralCrash;
     std::erase_if(text.next,
@@ -128,10 +133,14 @@ Text majorityOf(const StoryStep& step, const Cluster& then) {
         return {};
     const Configuration& members = then.server(leader).configuration;
     const ServerSet reached = reachOf(then, leader, MessageKind::appendEntries).intersection(members.voters);
-    if (!members.outgoing.empty() || (reached == members.voters && members.learners.empty()) ||
-        reached.size() != members.votesNeeded())
+    if (!members.outgoing.empty() || (reached == members.voters && members.learners.empty()))
         return {};
-    return {QT_TRANSLATE_NOOP("text", "%1 are a majority."), {serverNames(reached, then)}};
+    if (reached.size() == members.votesNeeded())
+        return {QT_TRANSLATE_NOOP("text", "%1 are a majority."), {serverNames(reached, then)}};
+    if (reached.size() < members.votesNeeded() || reached == members.voters)
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "The leader has a majority without %1."),
+            {serverNames(members.voters.without(reached), then)}};
 }
 
 Text stepDownOf(const StoryStep& step) {
@@ -169,7 +178,7 @@ Text shortestTextOf(const StoryStep& step) {
         says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) || text.source == kAsksThroughLog ||
         text.source == kLosesQuorum || (text.source == kChangeCommitted && says(step.text, kIsNoVoter)) ||
         text.source == kGoesOn || text.source == kGoesOnLong || says(step.text, kHeartbeatsGoOn) ||
-        says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) ||
+        says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) || says(step.text, kTermIsTaken) ||
         std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
@@ -220,7 +229,7 @@ Text shortestTextOf(const StoryStep& step) {
         if (tellsUncounted(each) || each.source == kBackInTime || each.source == kBackTooLate ||
             each.source == kIsStillCutOff || each.source == kFirstLearner || each.source == kFirstLearners ||
             each.source == kBeginsJointInShort || each.source == kHasNoAnswer || each.source == kHeldUnknown ||
-            each.source == kCatchesUpFirst)
+            each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm)
             addSentences(text, each);
     }
     return text;
@@ -229,10 +238,10 @@ Text shortestTextOf(const StoryStep& step) {
 /// What is said in run after run, and what the picture shows anyway.
 static bool isCommonAside(const Text& aside) {
     static constexpr std::array kCommon{
-        kCannotCommit,  kHasMissed, kNobodyLeads,  kOnlyAppends,         kCopiesOnlyTo, kCopiesSeveralOnlyTo,
-        kLacks,         kNotHeld,   kReachesOnly,  kRaisesTerm,          kKeptOnDisk,   kStillOpen,
-        kCanStillElect, kSameLogs,  kAsksForVotes, kNeedsBothMajorities, kHasDeleted,   kOnlyAppendsSeveral};
-    return tellsMajorityKept(aside) || tellsMajorityBack(aside) || namesOldLeaders(aside) ||
+        kCannotCommit, kHasMissed,    kNobodyLeads,         kOnlyAppends, kCopiesOnlyTo,      kCopiesSeveralOnlyTo,
+        kLacks,        kNotHeld,      kReachesOnly,         kRaisesTerm,  kStillOpen,         kCanStillElect,
+        kSameLogs,     kAsksForVotes, kNeedsBothMajorities, kHasDeleted,  kOnlyAppendsSeveral};
+    return tellsMajorityKept(aside) || tellsMajorityBack(aside) || namesOldLeaders(aside) || tellsWhatIsKept(aside) ||
            std::any_of(kCommon.begin(), kCommon.end(), [&aside](const char* each) { return aside.source == each; });
 }
 
@@ -267,7 +276,7 @@ Text withShortestReason(Text text, const StoryStep& step, const Cluster& before,
 }
 
 Text afterOtherSentences(Text text) {
-    std::erase_if(text.next, [](const Text& each) { return each.source == kKeptOnDisk; });
+    std::erase_if(text.next, [](const Text& each) { return tellsWhatIsKept(each) || tellsInheritance(each); });
     // After "S4 restarts", it would seem to have come back with them.
     if (text.source == kHasCaughtUp && !says(text, kHasDeleted))
         text.source = kCatchesUp;

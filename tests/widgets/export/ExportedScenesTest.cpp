@@ -604,7 +604,7 @@ TEST_F(StepsOfExports, AnElectionThatIsUnderWayAtACommandIsToldFirst) {
              .value());
     for (const Texts& told : {texts(), textsOfGif()}) {
         EXPECT_TRUE(has(told, "S4 hears from no leader")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "S2 rejects a message from S4, because term 3 has begun.")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S2 has the higher term 3, and rejects a message from S4.")) << raft::listOf(told, "\n");
     }
 }
 
@@ -686,9 +686,8 @@ TEST_F(StepsOfExports, AFigureOfTwoChangesOfMembersShowsBoth) {
             {"at": 200, "do": "changeConfiguration", "voters": [1, 2, 3, 4, 5], "learners": [], "method": "joint"},
             {"at": 900, "do": "removeServer", "server": 3}], "ends": {"main": 400}})")
              .value());
-    for (const char* words :
-         {"make S5 a voter", "as a learner", "S3 begins a joint", "S1, S2, S3, S4 and S5 are the voters", "remove S3",
-          "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
+    for (const char* words : {"add S5", "as a learner", "S3 begins a joint", "S1, S2, S3, S4 and S5 are the voters",
+                              "remove S3", "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << words;
     EXPECT_EQ(source_->title(), "Changing the members of a Raft cluster");
 }

@@ -96,7 +96,9 @@ TEST_F(LongerScenes, ElectionsAreNotCountedIfEarlierOnesHaveFailedUncounted) {
 
 TEST_F(LongerScenes, ACatchUpAtTheEndSaysWhatHasSurvived) {
     actPausedLastCopy();
-    EXPECT_EQ(texts().back(), "S1 has caught up: it got lock=ana. Nothing that was committed is lost.");
+    EXPECT_EQ(texts().back(),
+              "S1 has caught up: it got lock=ana. The entry comes from the new leader S2, but keeps its "
+              "term 1. Nothing that was committed is lost.");
 }
 
 TEST_F(LongerScenes, MessagesForAPausedServerAreSaidToWait) {
