@@ -92,6 +92,13 @@ bool isLongAndThin(const scene::Primitive& primitive) {
            scene::distance(line->points[0], line->points[1]) > 40;
 }
 
+/// For a dashed line without length, Qt writes an empty path into a PDF, which readers report as an error.
+bool hasNoDashes(const scene::Primitive& primitive) {
+    const auto* line = std::get_if<scene::Polyline>(&primitive.shape);
+    return line && line->points.size() == 2 && primitive.stroke.dash[0] > 0 &&
+           scene::distance(line->points[0], line->points[1]) < 1e-6;
+}
+
 /// The outline of an arc with round caps. Timers are painted in every frame, and filling this is much cheaper than
 /// letting Qt stroke the curve.
 QPolygonF outlineOf(const scene::Arc& arc, double width) {
@@ -140,6 +147,8 @@ void PicturePainter::paintPrimitive(QPainter& painter, const scene::Primitive& p
         painter.drawPolygon(outlineOf(*arc, primitive.stroke.width), Qt::WindingFill);
         return;
     }
+    if (hasNoDashes(primitive))
+        return;
     QPen pen = toQPen(primitive.stroke);
     if (isLongAndThin(primitive))
         pen.setCapStyle(Qt::FlatCap);

@@ -180,6 +180,19 @@ TEST_F(Decks, OnlyATitleThatSomebodyGaveStandsOverEachSlide) {
     EXPECT_EQ(placeholdersOf("slides/slide2.xml").value(0), "Mine");
 }
 
+TEST_F(Decks, TheFigureOfAPartitionIsAPdfWithoutErrors) {
+    SKIP_WITHOUT("pdftoppm");
+    use(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "actions": [
+           {"at": 306, "do": "partition", "groups": [[1]]}, {"at": 1054, "do": "stop", "server": 1},
+           {"at": 1190, "do": "healAll"}, {"at": 1310, "do": "restart", "server": 1}], "ends": {"main": 126}})",
+        "in.raft");
+    expectWritten("a.pdf", "--content figure --size page");
+    QProcess reader;
+    reader.start("pdftoppm", {"-r", "30", path("a.pdf"), path("a")});
+    ASSERT_TRUE(reader.waitForFinished(kPatience));
+    EXPECT_EQ(reader.readAllStandardError(), "");
+}
+
 TEST_F(Decks, RivalsAreToldAndTheirFigureFitsOnAPage) {
     use(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 5, "seed": 1}, "actions": [
            {"at": 500, "do": "stop", "server": 4}]})",
