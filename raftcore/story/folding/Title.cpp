@@ -227,43 +227,55 @@ static bool hasDifferentPartitions(const std::vector<Action>& actions) {
                        [&first](const Action& each) { return each.is<action::Partition>() && each != *first; });
 }
 
-/// What was done apart from commands and timeouts, by kinds: "a partition", "2 crashes".
-static std::vector<std::string> kindsOf(const std::vector<Action>& actions) {
-    std::vector<std::string> kinds;
-    const auto count = [&actions](bool (Action::*isOfKind)() const) {
-        return static_cast<std::size_t>(std::count_if(actions.begin(), actions.end(), std::mem_fn(isOfKind)));
-    };
-    const auto add = [&kinds](std::size_t times, const char* one, const char* several) {
-        if (times > 0)
-            kinds.push_back(times == 1 ? asWords(one) : number(times) + asWords(several));
-    };
-    add(count(&Action::is<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote>),
-        QT_TRANSLATE_NOOP("text", "a change of members"), QT_TRANSLATE_NOOP("text", " changes of members"));
-    add(count(&Action::is<action::TakeSnapshot>), QT_TRANSLATE_NOOP("text", "a snapshot"),
-        QT_TRANSLATE_NOOP("text", " snapshots"));
-    add(count(&Action::is<action::Transfer>), QT_TRANSLATE_NOOP("text", "a handover"),
-        QT_TRANSLATE_NOOP("text", " handovers"));
+namespace {
+
+/// A kind of action, with its words for one and for several.
+struct KindWords {
+    bool (Action::*isOfKind)() const;
+    const char* one;
+    const char* several;
+};
+
+constexpr auto kKindWords = std::to_array<KindWords>({
+    {&Action::is<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote>,
+     QT_TRANSLATE_NOOP("text", "a change of members"), QT_TRANSLATE_NOOP("text", " changes of members")},
+    {&Action::is<action::TakeSnapshot>, QT_TRANSLATE_NOOP("text", "a snapshot"),
+     QT_TRANSLATE_NOOP("text", " snapshots")},
+    {&Action::is<action::Transfer>, QT_TRANSLATE_NOOP("text", "a handover"), QT_TRANSLATE_NOOP("text", " handovers")},
     // It can take several actions to make one partition, so their number says nothing.
-    if (count(&Action::is<action::Partition>) > 0)
-        kinds.push_back(asWords(hasDifferentPartitions(actions) ? QT_TRANSLATE_NOOP("text", "changing partitions")
-                                                                : QT_TRANSLATE_NOOP("text", "a partition")));
-    add(count(&Action::is<action::Cut>), QT_TRANSLATE_NOOP("text", "a cut link"),
-        QT_TRANSLATE_NOOP("text", " cut links"));
-    add(count(&Action::is<action::Pause>), QT_TRANSLATE_NOOP("text", "a pause"), QT_TRANSLATE_NOOP("text", " pauses"));
-    add(count(&Action::is<action::Stop>), QT_TRANSLATE_NOOP("text", "a crash"), QT_TRANSLATE_NOOP("text", " crashes"));
-    return kinds;
+    {&Action::is<action::Partition>, QT_TRANSLATE_NOOP("text", "a partition"), nullptr},
+    {&Action::is<action::Cut>, QT_TRANSLATE_NOOP("text", "a cut link"), QT_TRANSLATE_NOOP("text", " cut links")},
+    {&Action::is<action::Pause>, QT_TRANSLATE_NOOP("text", "a pause"), QT_TRANSLATE_NOOP("text", " pauses")},
+    {&Action::is<action::Stop>, QT_TRANSLATE_NOOP("text", "a crash"), QT_TRANSLATE_NOOP("text", " crashes")},
+    {&Action::is<action::Timeout>, QT_TRANSLATE_NOOP("text", "a forced timeout"),
+     QT_TRANSLATE_NOOP("text", " forced timeouts")},
+});
+
+} // namespace
+
+/// Timeouts, the last kind, do not count, because they often only choose who wins.
+static bool hasSeveralKinds(const std::vector<Action>& actions) {
+    return std::count_if(kKindWords.begin(), std::prev(kKindWords.end()), [&actions](const KindWords& kind) {
+               return std::any_of(actions.begin(), actions.end(), std::mem_fn(kind.isOfKind));
+           }) > 1;
 }
 
-/// For a run that no single lesson covers. It claims nothing but what was done.
+/// For a run that no single lesson covers. It claims nothing but what was done, in that order.
 static Text titleOfKinds(const std::vector<Action>& actions) {
-    std::vector<std::string> kinds = kindsOf(actions);
-    const auto isTimeout = std::mem_fn(&Action::is<action::Timeout>);
     // A timeout at the start only chooses the first leader.
-    const auto timeouts = static_cast<std::size_t>(
-        std::count_if(std::find_if_not(actions.begin(), actions.end(), isTimeout), actions.end(), isTimeout));
-    if (timeouts > 0)
-        kinds.push_back(timeouts == 1 ? asWords(QT_TRANSLATE_NOOP("text", "a forced timeout"))
-                                      : number(timeouts) + asWords(QT_TRANSLATE_NOOP("text", " forced timeouts")));
+    const auto first = std::find_if_not(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Timeout>));
+    std::vector<std::string> kinds;
+    for (auto each = first; each != actions.end(); ++each) {
+        for (const auto& [isOfKind, one, several] : kKindWords) {
+            if (!std::invoke(isOfKind, *each) || std::any_of(first, each, std::mem_fn(isOfKind)))
+                continue;
+            const auto count = static_cast<std::size_t>(std::count_if(each, actions.end(), std::mem_fn(isOfKind)));
+            if (each->is<action::Partition>() && hasDifferentPartitions(actions))
+                kinds.push_back(asWords(QT_TRANSLATE_NOOP("text", "changing partitions")));
+            else
+                kinds.push_back(count > 1 && several ? number(count) + asWords(several) : asWords(one));
+        }
+    }
     //: Before a list such as "a partition and 2 crashes"
     return {QT_TRANSLATE_NOOP("text", "Raft, step by step: %1"), {story::enumerated(kinds)}};
 }
@@ -527,7 +539,7 @@ Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
         return title;
     if (Text title = titleOfArrangement({steps}); !title.empty())
         return title;
-    if (kindsOf(done).size() <= 1)
+    if (!hasSeveralKinds(done))
         return titleOfStory(steps, done);
     // Only the author knows which of them is the point, and which just set the scene.
     Text title = titleOfActions(done);

@@ -74,7 +74,7 @@ TEST_F(LongerScenes, ATitleDoesNotNameWhatHappensOnlyOnTheWay) {
     actServerThatRejoins();
     EXPECT_EQ(source_->title(), "Raft, step by step: 2 changes of members and a crash");
     actPausedLastCopy();
-    EXPECT_EQ(source_->title(), "Raft, step by step: a pause and 2 crashes");
+    EXPECT_EQ(source_->title(), "Raft, step by step: 2 crashes and a pause");
 }
 
 TEST_F(LongerScenes, AShortVideoKeepsEveryCommandOfItsAuthor) {
@@ -282,7 +282,7 @@ TEST_F(LongerScenes, ARestartBehindAPartitionIsToldOnce) {
            {"event": 157, "time": 936407, "do": "healAll"})",
         216, 5);
     EXPECT_TRUE(has(texts(StepsFor::figure), "S1 restarts. It is still cut off from the leader. S2 asks"));
-    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a crash");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and a partition");
 }
 
 TEST_F(LongerScenes, ChangesOfTheNetworkInOneMomentAreToldByTheirResult) {
@@ -330,7 +330,7 @@ TEST_F(LongerScenes, ACandidateThatCountsTheOldVotersIsSaidToHaveMissedTheChange
            {"at": 400, "do": "stop", "server": 4})",
         230, 4, R"({"jointConsensus": true})");
     EXPECT_TRUE(has(texts(), "only 1 of 4 servers. It has missed the change of members."));
-    EXPECT_EQ(source_->title(), "Raft, step by step: a change of members and a partition")
+    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a change of members")
         << "the shutdown of S4 is no fault";
 }
 
@@ -386,7 +386,7 @@ TEST_F(LongerScenes, APanelTellsAsPastThatAMajorityWasMissing) {
 
 TEST_F(LongerScenes, AShutdownAfterAHandoverIsNowhereACrash) {
     actShutdownBesidePause();
-    EXPECT_EQ(source_->title(), "Raft, step by step: a handover and a pause");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a pause and a handover");
     EXPECT_FALSE(has(texts(), "crash"));
     EXPECT_FALSE(has(texts(), "sent before it stopped")) << "the catch-up names that entry";
 }
