@@ -31381,10 +31381,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Leader ist nach dem Neustart nur Follower</translation>
     </message>
     <message>
-        <source>%1 fails, because %2 is %3 by then.</source>
-        <translation>%1 schlägt fehl, weil %2 dann schon %3 ist.</translation>
-    </message>
-    <message>
         <source>What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.</source>
         <translation>Die früher gespeicherten Einträge von %2 zählen weiter für die Mehrheit, obwohl %1 %2 nicht mehr erreicht.</translation>
     </message>
@@ -32322,6 +32318,38 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>But a majority has already given its votes of term %2 to %1.</source>
         <translation>Aber eine Mehrheit hat ihre Stimmen in Term %2 schon %1 gegeben.</translation>
+    </message>
+    <message>
+        <source>%1 fails and changes nothing: it expects %5, but %2 is %3.</source>
+        <translation>%1 schlägt fehl und ändert nichts: Erwartet wird %5, aber %2 ist %3.</translation>
+    </message>
+    <message>
+        <source>The log of %1 lacks %2.</source>
+        <translation>Dem Log von %1 fehlt %2.</translation>
+    </message>
+    <message>
+        <source>Each got only what it lacked: %1 got %2, and %3 got %4.</source>
+        <translation>Jeder bekam nur, was ihm fehlte: %1 bekam %2, und %3 bekam %4.</translation>
+    </message>
+    <message>
+        <source>a compare-and-set</source>
+        <translation>ein Compare-and-Set</translation>
+    </message>
+    <message>
+        <source> compare-and-sets</source>
+        <translation> Compare-and-Sets</translation>
+    </message>
+    <message>
+        <source>%1 is back with the others.</source>
+        <translation>%1 ist wieder bei den anderen.</translation>
+    </message>
+    <message>
+        <source>%1 are back with the others.</source>
+        <translation>%1 sind wieder bei den anderen.</translation>
+    </message>
+    <message>
+        <source>applied value</source>
+        <translation>angewendeter Wert</translation>
     </message>
 </context>
 </TS>

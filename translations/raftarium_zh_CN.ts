@@ -31349,10 +31349,6 @@ Click to go to the event that wrote it.</source>
         <translation>重启后的领导者只是跟随者</translation>
     </message>
     <message>
-        <source>%1 fails, because %2 is %3 by then.</source>
-        <translation>%1 失败，因为那时 %2 已是 %3。</translation>
-    </message>
-    <message>
         <source>What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.</source>
         <translation>虽然 %1 已联系不到 %2，%2 先前存储的内容仍计入多数派。</translation>
     </message>
@@ -32290,6 +32286,38 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>But a majority has already given its votes of term %2 to %1.</source>
         <translation>但多数派已经把任期 %2 的选票投给了 %1。</translation>
+    </message>
+    <message>
+        <source>%1 fails and changes nothing: it expects %5, but %2 is %3.</source>
+        <translation>%1 失败，什么也没改变：它期望 %5，但 %2 是 %3。</translation>
+    </message>
+    <message>
+        <source>The log of %1 lacks %2.</source>
+        <translation>%1 的日志缺少 %2。</translation>
+    </message>
+    <message>
+        <source>Each got only what it lacked: %1 got %2, and %3 got %4.</source>
+        <translation>各自只收到所缺的内容：%1 收到 %2，%3 收到 %4。</translation>
+    </message>
+    <message>
+        <source>a compare-and-set</source>
+        <translation>一次比较并设置</translation>
+    </message>
+    <message>
+        <source> compare-and-sets</source>
+        <translation> 次比较并设置</translation>
+    </message>
+    <message>
+        <source>%1 is back with the others.</source>
+        <translation>%1 回到了其他服务器一侧。</translation>
+    </message>
+    <message>
+        <source>%1 are back with the others.</source>
+        <translation>%1 回到了其他服务器一侧。</translation>
+    </message>
+    <message>
+        <source>applied value</source>
+        <translation>已应用的值</translation>
     </message>
 </context>
 </TS>

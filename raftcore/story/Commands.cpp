@@ -431,11 +431,12 @@ static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>
             const IndexedEntry named = hasDuplicates(commands) ? IndexedEntry{index} : entry;
             const std::vector<std::string> words{commandNames({named}, Place::atBeginning),
                                                  shortened(printable(command->key), 24), valueName(*value),
-                                                 valueName(command->value)};
-            addSentences(text, {*value == command->expected.text()
-                                    ? QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.")
-                                    : QT_TRANSLATE_NOOP("text", "%1 fails, because %2 is %3 by then."),
-                                words});
+                                                 valueName(command->value), valueName(command->expected.text())};
+            addSentences(text,
+                         {*value == command->expected.text()
+                              ? QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.")
+                              : QT_TRANSLATE_NOOP("text", "%1 fails and changes nothing: it expects %5, but %2 is %3."),
+                          words});
         }
         store.apply(*command, index);
     }
@@ -451,7 +452,12 @@ static Text commitsLearntLate(const Telling& telling, Index known, Index firstNe
         if (isCommandEntry(log.at(index)) && log.at(index).command()->isNamed())
             earlier.push_back({index, log.at(index)});
     }
-    if (earlier.empty())
+    // If another server knows of that commit, nobody has doubted it.
+    const auto knows = [&](const Host& host) {
+        return host.id() != telling.host->id() && !host.stopped &&
+               host.server.state().commitIndex >= earlier.back().index;
+    };
+    if (earlier.empty() || std::any_of(telling.cluster.hosts().begin(), telling.cluster.hosts().end(), knows))
         return {};
     return {QT_TRANSLATE_NOOP(
                 "text",

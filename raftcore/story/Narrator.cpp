@@ -353,6 +353,20 @@ ServerSet Narrator::followSides(const Telling& telling) {
     return joined;
 }
 
+/// Names the servers that have gone from the smaller of two sides to the larger. Empty if anything else has changed.
+static Text changeOfSideText(const Sides& before, const Sides& after, const Cluster& cluster) {
+    const auto smallerOf = [](const Sides& sides) {
+        ServerSet smaller;
+        for (const ServerId id : sides[sides[0].size() < sides[1].size() ? 0 : 1])
+            smaller.insert(id);
+        return smaller;
+    };
+    if (before.size() != 2 || after.size() != 2 || !smallerOf(after).without(smallerOf(before)).empty())
+        return {};
+    const ServerSet moved = smallerOf(before).without(smallerOf(after));
+    return moved.empty() ? Text() : counted(moved.size(), kChangesSides, kChangeSides, {serverNames(moved, cluster)});
+}
+
 void Narrator::observeAction(const Telling& telling) {
     tellAction(telling);
     StoryStep* step = telling.actionStep();
@@ -367,6 +381,8 @@ void Narrator::observeAction(const Telling& telling) {
         step->text = {kJoinsSides, {serverNames(joined, telling.cluster)}};
     else if (step->text.source == kCutsOff && wasDivided)
         step->text.source = kNowCutsOff;
+    if (telling.event.action->is<action::Partition>())
+        addSentences(step->text, changeOfSideText(sidesBefore_, sides_, telling.cluster));
     if (isFault || (marks & (mark::kStart | mark::kHeal)) != 0)
         elections_.forgetFailures();
     if ((marks & mark::kHeal) != 0)

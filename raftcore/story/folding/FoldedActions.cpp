@@ -13,6 +13,7 @@ namespace {
 using Kind = StoryKind;
 
 constexpr const char* kAnswersAreDropped = QT_TRANSLATE_NOOP("text", "The answers from %1 to %2 are dropped.");
+constexpr const char* kOneLacks = QT_TRANSLATE_NOOP("text", "The log of %1 lacks %2.");
 constexpr const char* kAreDropped = QT_TRANSLATE_NOOP("text", "The messages from %1 to %2 are dropped.");
 
 /// That a majority is back, if one of these restarts has said so and the last one has not.
@@ -43,6 +44,19 @@ Text textOfStops(StepRun run, const std::string& subject) {
     return text;
 }
 
+/// What the servers that restart in these steps have missed: together if it is the same, and otherwise one by one.
+Text lacksOf(StepRun run) {
+    const auto isLikeFirst = [&run](const StoryStep& each) { return each.commands == run.front().commands; };
+    if (std::all_of(run.begin(), run.end(), isLikeFirst))
+        return {QT_TRANSLATE_NOOP("text", "They lack %1."), {commandNames(run.front().commands)}};
+    Text text;
+    for (const StoryStep& step : run) {
+        if (!step.commands.empty())
+            addSentences(text, {kOneLacks, {step.text.arguments.front(), commandNames(step.commands)}});
+    }
+    return text;
+}
+
 Steps withShutdownsAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
     const auto isOfOutsider = [](const StoryStep& step) {
         return step.text.source == kIsShutDown && step.text.next.size() == 1;
@@ -65,8 +79,10 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned&
         const StoryStep& last = run.back();
         const bool areAlike =
             (next.text.source == kCrashes || next.text.source == kRestarts) && next.commands == last.commands;
+        const bool comeBackTogether = next.text.source == kRestarts && next.time == last.time && !isPinned(last.event);
         const bool stops = (next.text.source == kCrashes || next.text.source == kIsPaused) && !isPinned(last.event);
-        return next.text.source == last.text.source && next.time - last.time < kQuickSuccession && (areAlike || stops);
+        return next.text.source == last.text.source && next.time - last.time < kQuickSuccession &&
+               (areAlike || comeBackTogether || stops);
     };
     const auto firstCommit =
         std::find_if(steps.begin(), steps.end(), [](const StoryStep& each) { return each.kind == Kind::committed; });
@@ -79,7 +95,7 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned&
         }
         all.text = {QT_TRANSLATE_NOOP("text", "%1 restart."), {subject}};
         if (!all.commands.empty())
-            addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They lack %1."), {commandNames(all.commands)}});
+            addSentences(all.text, lacksOf(run));
         else if (firstCommit != steps.end() && firstCommit->event < all.event)
             addSentences(
                 all.text,
@@ -90,7 +106,7 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned&
         const std::vector<Text>& asides = run.back().text.next;
         for (std::size_t i = 0; i < asides.size(); ++i) {
             if (!tellsWhatIsKept(asides[i]) && asides[i].source != kKeepsHigherTerm && asides[i].source != kLedBefore &&
-                asides[i].source != kTimerBeginsAgain && (i > 0 || all.commands.empty()))
+                asides[i].source != kTimerBeginsAgain && (i > 0 || run.back().commands.empty()))
                 addSentences(all.text, asides[i]);
         }
         addSentences(all.text, majorityBackBefore(run));

@@ -176,6 +176,17 @@ std::string deletedByAll(StepRun run) {
     return all.size() == 1 ? *all.begin() : std::string();
 }
 
+/// Says what each of two servers has got, if that differs and nothing else is said of them.
+Text differentGainsText(StepRun run) {
+    const auto isPlain = [](const StoryStep& each) {
+        return each.text.source == kHasCaughtUp && each.text.next.empty();
+    };
+    if (run.size() != 2 || !std::all_of(run.begin(), run.end(), isPlain) || run[0].commands == run[1].commands)
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "Each got only what it lacked: %1 got %2, and %3 got %4."),
+            {run[0].text.arguments[0], run[0].text.arguments[1], run[1].text.arguments[0], run[1].text.arguments[1]}};
+}
+
 StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     ServerSet repaired;
     Steps parts;
@@ -212,6 +223,8 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     }
     if (repaired.size() > 1)
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
+    if (repaired.size() == 2 && lost.empty() && parts.empty())
+        addSentences(all.text, differentGainsText(run));
     if (const std::string commands = deletedByAll(run); repaired.size() > 1 && lost.empty() && !commands.empty())
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They have deleted %1 because of a conflict."), {commands}});
     if (repaired.size() > 1 && says(run.back().text, kWaitsForNewEntry))
@@ -517,7 +530,8 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
         return each.kind == Kind::leader || says(each.text, kCannotCommit) || says(each.text, kNoLongerHears);
     };
     // After a catch-up or a recovery, it would read as the lesson of a run in which nobody has doubted the leader.
-    const bool hasRecovered = steps.size() > 1 && steps[steps.size() - 2].text.source == kLearnsCommits;
+    const bool hasRecovered = std::any_of(steps.begin(), steps.end(), isOf(Kind::caughtUp)) ||
+                              (steps.size() > 1 && steps[steps.size() - 2].text.source == kLearnsCommits);
     if (steps.back().kind == Kind::standing && !hasRecovered && fault != steps.end() &&
         std::none_of(fault, steps.end(), endsRule) && isSettled(end) && prospectOf(end) == Prospect::leaderHasMajority)
         return QT_TRANSLATE_NOOP("text", "No new leader was needed.");

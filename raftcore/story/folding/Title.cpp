@@ -94,6 +94,10 @@ static Text titleOfAction(const Action& action) {
     return {};
 }
 
+static bool isSwap(const Action& action) {
+    return action.is<action::Submit>() && action.as<action::Submit>()->command.kind == CommandKind::compareAndSet;
+}
+
 static bool disturbs(const Action& action) {
     return action.is<action::Cut, action::Partition, action::Stop, action::Pause>();
 }
@@ -120,9 +124,6 @@ static Text titleOfActions(const std::vector<Action>& actions) {
         if (Text title = titleOfAction(action); !title.empty())
             return title;
     }
-    const auto isSwap = [](const Action& each) {
-        return each.is<action::Submit>() && each.as<action::Submit>()->command.kind == CommandKind::compareAndSet;
-    };
     if (std::count_if(actions.begin(), actions.end(), isSwap) > 1)
         return QT_TRANSLATE_NOOP("text", "The order of the log decides between commands");
     return {};
@@ -231,23 +232,28 @@ namespace {
 
 /// A kind of action, with its words for one and for several.
 struct KindWords {
-    bool (Action::*isOfKind)() const;
+    bool (*isOfKind)(const Action&);
     const char* one;
     const char* several;
 };
 
+template <typename... Kinds>
+bool isOf(const Action& action) {
+    return action.is<Kinds...>();
+}
+
 constexpr auto kKindWords = std::to_array<KindWords>({
-    {&Action::is<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote>,
+    {isOf<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote>,
      QT_TRANSLATE_NOOP("text", "a change of members"), QT_TRANSLATE_NOOP("text", " changes of members")},
-    {&Action::is<action::TakeSnapshot>, QT_TRANSLATE_NOOP("text", "a snapshot"),
-     QT_TRANSLATE_NOOP("text", " snapshots")},
-    {&Action::is<action::Transfer>, QT_TRANSLATE_NOOP("text", "a handover"), QT_TRANSLATE_NOOP("text", " handovers")},
+    {isOf<action::TakeSnapshot>, QT_TRANSLATE_NOOP("text", "a snapshot"), QT_TRANSLATE_NOOP("text", " snapshots")},
+    {isOf<action::Transfer>, QT_TRANSLATE_NOOP("text", "a handover"), QT_TRANSLATE_NOOP("text", " handovers")},
     // It can take several actions to make one partition, so their number says nothing.
-    {&Action::is<action::Partition>, QT_TRANSLATE_NOOP("text", "a partition"), nullptr},
-    {&Action::is<action::Cut>, QT_TRANSLATE_NOOP("text", "a cut link"), QT_TRANSLATE_NOOP("text", " cut links")},
-    {&Action::is<action::Pause>, QT_TRANSLATE_NOOP("text", "a pause"), QT_TRANSLATE_NOOP("text", " pauses")},
-    {&Action::is<action::Stop>, QT_TRANSLATE_NOOP("text", "a crash"), QT_TRANSLATE_NOOP("text", " crashes")},
-    {&Action::is<action::Timeout>, QT_TRANSLATE_NOOP("text", "a forced timeout"),
+    {isOf<action::Partition>, QT_TRANSLATE_NOOP("text", "a partition"), nullptr},
+    {isOf<action::Cut>, QT_TRANSLATE_NOOP("text", "a cut link"), QT_TRANSLATE_NOOP("text", " cut links")},
+    {isOf<action::Pause>, QT_TRANSLATE_NOOP("text", "a pause"), QT_TRANSLATE_NOOP("text", " pauses")},
+    {isOf<action::Stop>, QT_TRANSLATE_NOOP("text", "a crash"), QT_TRANSLATE_NOOP("text", " crashes")},
+    {isSwap, QT_TRANSLATE_NOOP("text", "a compare-and-set"), QT_TRANSLATE_NOOP("text", " compare-and-sets")},
+    {isOf<action::Timeout>, QT_TRANSLATE_NOOP("text", "a forced timeout"),
      QT_TRANSLATE_NOOP("text", " forced timeouts")},
 });
 
@@ -256,7 +262,7 @@ constexpr auto kKindWords = std::to_array<KindWords>({
 /// Timeouts, the last kind, do not count, because they often only choose who wins.
 static bool hasSeveralKinds(const std::vector<Action>& actions) {
     return std::count_if(kKindWords.begin(), std::prev(kKindWords.end()), [&actions](const KindWords& kind) {
-               return std::any_of(actions.begin(), actions.end(), std::mem_fn(kind.isOfKind));
+               return std::any_of(actions.begin(), actions.end(), kind.isOfKind);
            }) > 1;
 }
 
@@ -267,9 +273,9 @@ static Text titleOfKinds(const std::vector<Action>& actions) {
     std::vector<std::string> kinds;
     for (auto each = first; each != actions.end(); ++each) {
         for (const auto& [isOfKind, one, several] : kKindWords) {
-            if (!std::invoke(isOfKind, *each) || std::any_of(first, each, std::mem_fn(isOfKind)))
+            if (!isOfKind(*each) || std::any_of(first, each, isOfKind))
                 continue;
-            const auto count = static_cast<std::size_t>(std::count_if(each, actions.end(), std::mem_fn(isOfKind)));
+            const auto count = static_cast<std::size_t>(std::count_if(each, actions.end(), isOfKind));
             if (each->is<action::Partition>() && hasDifferentPartitions(actions))
                 kinds.push_back(asWords(QT_TRANSLATE_NOOP("text", "changing partitions")));
             else
@@ -364,6 +370,10 @@ static Text titleOfArrangement(const Search& run) {
         return QT_TRANSLATE_NOOP("text", "Joint consensus needs both majorities");
     if (run.says(story::kGivesUpTransfer) || run.says(story::kTransferTimesOut))
         return QT_TRANSLATE_NOOP("text", "When a transfer of leadership fails");
+    const auto repeats = [](const StoryStep& each) { return story::says(each.text, story::kAppendsDuplicate); };
+    if (const auto retry = std::find_if(run.steps.begin(), run.steps.end(), repeats);
+        std::any_of(run.steps.begin(), retry, leavesOpen) && run.follows(retry, StoryKind::committed))
+        return QT_TRANSLATE_NOOP("text", "A retry can execute a command twice");
     if (run.follows(run.saying(story::kSendsSnapshot), StoryKind::caughtUp))
         return QT_TRANSLATE_NOOP("text", "Catching up after a snapshot");
     return {};
@@ -393,10 +403,6 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
                    : QT_TRANSLATE_NOOP("text", "CheckQuorum: a leader without a majority steps down");
     if (Text title = titleOfOddElection(run); !title.empty())
         return title;
-    const auto repeats = [](const StoryStep& each) { return story::says(each.text, story::kAppendsDuplicate); };
-    if (const auto retry = std::find_if(run.steps.begin(), run.steps.end(), repeats);
-        std::any_of(run.steps.begin(), retry, leavesOpen) && run.follows(retry, StoryKind::committed))
-        return QT_TRANSLATE_NOOP("text", "A retry can execute a command twice");
     if (Text title = titleOfActions(actions); !title.empty())
         return title;
     if (run.has(StoryKind::snapshot))

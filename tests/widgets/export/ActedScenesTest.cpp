@@ -437,8 +437,7 @@ TEST_F(ActedScenes, NoLogGrowsUnderTheTextThatItDoesNotMatch) {
 }
 
 TEST_F(ActedScenes, TheEndSaysThatTheLeaderHasOutlastedAFault) {
-    act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(310, "x=1") +
-            R"(, {"at": 400, "do": "restart", "server": 1})",
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"at": 350, "do": "restart", "server": 1}, )" + write(400, "x=1"),
         70);
     EXPECT_TRUE(texts().back().ends_with("No new leader was needed.")) << texts().back();
 }

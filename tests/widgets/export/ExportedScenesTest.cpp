@@ -99,7 +99,7 @@ TEST_F(StepsOfExports, ACompareAndSetThatFailsIsTold) {
             {"do": "submit", "server": 3, "command": "cas lock free bob"}], "ends": {"main": 60}})")
              .value());
     EXPECT_TRUE(has(texts(), "free ann” is committed. It succeeds, so lock is now “ann”.")) << raft::listOf(texts());
-    EXPECT_TRUE(has(texts(), "fails, because lock is “ann” by then."));
+    EXPECT_TRUE(has(texts(), "but lock is “ann”."));
 }
 
 TEST_F(StepsOfExports, ARewordedCommitWaitsUntilItIsTrue) {

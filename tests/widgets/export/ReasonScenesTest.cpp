@@ -14,6 +14,14 @@ protected:
         for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
             EXPECT_TRUE(has(told, words)) << raft::listOf(told, "\n");
     }
+    void actChangeOfSide() {
+        act(R"({"event": 22, "time": 246147, "do": "partition", "groups": [[2, 3]]},
+               {"event": 23, "time": 246147, "do": "submit", "server": "leader", "command": "set x 1"},
+               {"event": 92, "time": 548983, "do": "submit", "server": "leader", "command": "set x 2"},
+               {"event": 149, "time": 736970, "do": "healAll"},
+               {"event": 150, "time": 736970, "do": "partition", "groups": [[3]]})",
+            181, 5);
+    }
     bool hasTitleOverGif() {
         const scene::VideoScript video = gif();
         const scene::SheetLook look =
@@ -66,6 +74,58 @@ TEST_F(ReasonScenes, ACandidateForATermThatIsWonIsToldWhyItLoses) {
 TEST_F(ReasonScenes, ACommitNamesTheServerThatItDoesWithout) {
     act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(350, "x=1"), 70, 5);
     expectEverywhere("The leader has a majority without S1.");
+}
+
+TEST_F(ReasonScenes, ServersThatRestartTogetherEachHaveTheirOwnLack) {
+    act(R"({"at": 237, "do": "stop", "server": 1}, )" + write(308, "x=1") +
+            R"(, {"at": 495, "do": "stop", "server": 2}, )" + write(585, "x=2") +
+            R"(, {"at": 777, "do": "restart", "server": 1}, {"do": "restart", "server": 2})",
+        166, 5);
+    EXPECT_TRUE(has(texts(), "S1 and S2 restart. The log of S1 lacks x=1 and x=2. The log of S2 lacks x=2."));
+    expectEverywhere("Each got only what it lacked");
+    EXPECT_FALSE(has(texts(), "No new leader was needed")) << "nobody has doubted the leader";
+}
+
+TEST_F(ReasonScenes, AServerThatChangesSidesIsNamed) {
+    actChangeOfSide();
+    expectEverywhere("S2 is back with the others.");
+}
+
+TEST_F(ReasonScenes, AClipHidesOldAnswersThatAPartitionLoses) {
+    actChangeOfSide();
+    const raft::EventIndex end = stepWith("can copy it only to S2").moment.events;
+    const scene::VideoScript clip = scene::clipOfStep(source_->timeline(), 23, end, 12);
+    std::size_t lost = 0;
+    for (raft::EventIndex event = 24; event < 33; ++event) {
+        const raft::EventRecord record = history().record(event);
+        if (record.kind != raft::EventKind::lose || record.cause >= 23)
+            continue;
+        ++lost;
+        EXPECT_TRUE(clip.hidden.contains({record.cause, record.server})) << event;
+    }
+    EXPECT_GT(lost, 0U);
+}
+
+TEST_F(ReasonScenes, AFailedCompareAndSetSaysWhatItExpected) {
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 1}, )" + write(450, "cas x 5 9"), 70);
+    expectEverywhere("fails and changes nothing: it expects 5, but x is 1.");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and a compare-and-set");
+}
+
+TEST_F(ReasonScenes, AFigureNamesNoStoppedServerAsPartOfAMajority) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"at": 350, "do": "partition", "groups": [[2]]}, )" +
+            write(400, "x=1"),
+        75, 5);
+    const Texts words = wordsOfFigure();
+    EXPECT_TRUE(has(words, "S3 S4 S5: majority")) << raft::listOf(words, "|");
+    EXPECT_FALSE(has(words, "S1 S3 S4 S5"));
+}
+
+TEST_F(ReasonScenes, AVictoryShowsNoVoteOfAnEarlierTerm) {
+    actChangeOfSide();
+    const Texts words = wordsOfFigure();
+    EXPECT_TRUE(has(words, "voted for S5"));
+    EXPECT_FALSE(has(words, "voted for S3"));
 }
 
 } // namespace raftarium
