@@ -135,7 +135,11 @@ bool isVoteShown(const Frame& frame, const raft::Host& host) {
     // Beside a text that names the winner's voters, a vote that is still on its way would seem to be forgotten.
     const bool isUncounted =
         frame.options.isOfStory && votedFor == frame.victory.winner && !frame.victory.granted.contains(host.id());
-    return ((isUndecided || isContested || frame.victory.winner != 0) && !isUncounted) || wantedDetails(frame).votes;
+    // A vote of an earlier term would be taken for one against the winner.
+    const bool isOfVictory =
+        frame.victory.winner != 0 &&
+        frame.cluster.server(frame.victory.winner).persistent.currentTerm == state.persistent.currentTerm;
+    return ((isUndecided || isContested || isOfVictory) && !isUncounted) || wantedDetails(frame).votes;
 }
 
 ServerFact serverFact(const Frame& frame, const Members& members, const raft::Host& host, raft::Time time) {

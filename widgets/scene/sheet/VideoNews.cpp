@@ -68,7 +68,8 @@ public:
     void noteSwallowed(const raft::EventRecord& record, const raft::Message& lost) {
         const raft::EventRecord sending = history_.record(record.cause);
         // A request that is shown would seem to get no reply at all.
-        if (!seen_.insert({record.kind, lost.from, lost.to}).second && !(lost.isReply() && isShown(sending.index)))
+        const bool isAwaited = lost.isReply() ? isShown(sending.index) : sending.kind == raft::EventKind::action;
+        if (!seen_.insert({record.kind, lost.from, lost.to}).second && !isAwaited)
             return note(record, false, true);
         if (lost.isReply())
             addRequest(sending);

@@ -466,9 +466,20 @@ VideoScript clipOfStep(raft::Timeline& timeline, raft::EventIndex from, raft::Ev
         return (history.record(each.event).marks & (raft::mark::kClient | raft::mark::kElection)) != 0;
     };
     if (const auto first = std::find_if(news.events.begin(), news.events.end(), begins); first != news.events.end()) {
-        for (auto each = news.events.begin(); each != first; ++each)
-            news.repeated.insert(wayOf(history.record(each->event)));
-        news.events.erase(news.events.begin(), first);
+        // An older message that is lost, or still under way, would be taken for an answer.
+        const raft::Cluster end = history.stateAfter(to);
+        for (const raft::InFlight& each : end.inFlight()) {
+            if (each.cause < first->event && each.message->isReply())
+                news.repeated.insert({each.cause, each.message->to});
+        }
+        std::erase_if(news.events, [&, begin = first->event](const News& each) {
+            const raft::EventRecord record = history.record(each.event);
+            const bool isLeftOver =
+                each.event < begin || (record.kind == raft::EventKind::lose && record.cause < begin);
+            if (isLeftOver)
+                news.repeated.insert(wayOf(record));
+            return isLeftOver;
+        });
     }
     // The cross of a message that was lost just before would seem to be that of this step's message.
     constexpr raft::EventIndex kFarthestLoss = 60;

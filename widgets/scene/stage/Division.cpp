@@ -110,6 +110,15 @@ std::vector<Source> sourcesOf(const StageFacts& facts, const StageLayout& layout
                                 tail.y},
                                side});
     }
+    // Around a single server, it also leaves out the link between that server's neighbours.
+    for (std::size_t side = 0; !layout.rows && layout.seats.size() > 4 && side < facts.sides.size(); ++side) {
+        if (facts.sides[side].servers.size() + 1 != layout.seats.size())
+            continue;
+        Point middle;
+        for (const Seat& seat : layout.seats)
+            middle = middle + seat.center * (1.0 / static_cast<double>(layout.seats.size()));
+        sources.push_back({middle, side});
+    }
     return sources;
 }
 

@@ -167,6 +167,10 @@ private:
                 std::find_if(holder->tail.begin(), holder->tail.end(), std::mem_fn(&EntryFact::isConfiguration));
             change != holder->tail.end())
             rows.emplace_back(*change, QT_TRANSLATE_NOOP("text", "a change of members"));
+        const bool hasValues = std::any_of(facts_.servers.begin(), facts_.servers.end(),
+                                           [](const ServerFact& each) { return !each.keys.empty(); });
+        if (hasValues)
+            rows.emplace_back(EntryFact{}, QT_TRANSLATE_NOOP("text", "applied value"));
         const double line = 1.25 * font.size;
         Size size{0, static_cast<double>(rows.size()) * line};
         for (const auto& [sample, words] : rows)
@@ -175,15 +179,19 @@ private:
         const std::optional<Rect> place = freeCorner(size);
         if (!place)
             return;
-        taken_.push_back(*place);
+        // The words of a side would be taken for one more row.
+        taken_.push_back(place->grown(facts_.sides.empty() ? 0 : line));
         sketch_.show({});
         // The line of a partition would run through its words.
         if (!facts_.sides.empty())
-            sketch_.box(place->grown(2), 4, canvas_.theme.stage);
+            sketch_.box(place->grown(6), 6, canvas_.theme.stage, {canvas_.theme.line, 1.5, {}});
         Point at{place->x, place->y + line / 2};
         for (const auto& [sample, words] : rows) {
-            if (sample)
-                drawEntry(sketch_, around(at + Point{font.size / 2, 0}, 0.9 * font.size, font.size), *sample, {}, {});
+            const Point middle = at + Point{font.size / 2, 0};
+            if (hasValues && words == rows.back().second)
+                drawBadges(sketch_, {{BadgeKind::keys, {}}}, around(middle, font.size, font.size), font.size / 2, 0);
+            else if (sample)
+                drawEntry(sketch_, around(middle, 0.9 * font.size, font.size), *sample, {}, {});
             sketch_.centeredText(at + Point{sample ? line : 0, 0}, canvas_.words.say(words), font, canvas_.theme.soft,
                                  Anchor::left);
             at.y += line;
