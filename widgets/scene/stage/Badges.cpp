@@ -148,6 +148,10 @@ Size badgesSize(const std::vector<Badge>& badges, double reach, double font, con
     return {width, 2 * reach + 10};
 }
 
+void drawValueSign(Sketch& sketch, Point center, double reach) {
+    drawBadge(sketch, BadgeKind::keys, center, reach, sketch.theme().ink);
+}
+
 void drawBadges(Sketch& sketch, const std::vector<Badge>& badges, const Rect& place, double reach, double font) {
     if (badges.empty())
         return;

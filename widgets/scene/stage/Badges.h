@@ -36,6 +36,9 @@ std::vector<Badge> withoutValues(std::vector<Badge> badges);
 /// The size of these signs in one frame, with text of this size; without their texts if `font` is 0.
 Size badgesSize(const std::vector<Badge>& badges, double reach, double font, const TextMeasure& measure);
 
+/// Draws the sign for a server's values without a frame, for a key.
+void drawValueSign(Sketch& sketch, Point center, double reach);
+
 /// Draws them into a place of that size. `reach` is half the height of a sign.
 void drawBadges(Sketch& sketch, const std::vector<Badge>& badges, const Rect& place, double reach, double font);
 

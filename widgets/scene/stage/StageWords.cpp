@@ -189,7 +189,7 @@ private:
         for (const auto& [sample, words] : rows) {
             const Point middle = at + Point{font.size / 2, 0};
             if (hasValues && words == rows.back().second)
-                drawBadges(sketch_, {{BadgeKind::keys, {}}}, around(middle, font.size, font.size), font.size / 2, 0);
+                drawValueSign(sketch_, middle, 0.55 * font.size);
             else if (sample)
                 drawEntry(sketch_, around(middle, 0.9 * font.size, font.size), *sample, {}, {});
             sketch_.centeredText(at + Point{sample ? line : 0, 0}, canvas_.words.say(words), font, canvas_.theme.soft,
