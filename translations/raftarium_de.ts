@@ -32119,10 +32119,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Priorität bei Wahlen</translation>
     </message>
     <message>
-        <source>%2 finds that the log of %1 is empty.</source>
-        <translation>%2 stellt fest, dass das Log von %1 leer ist.</translation>
-    </message>
-    <message>
         <source>Enough servers run, but with these messages blocked nobody can be elected.</source>
         <translation>Es laufen genug Server, aber solange diese Nachrichten blockiert sind, kann niemand gewählt werden.</translation>
     </message>
@@ -32350,6 +32346,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>applied value</source>
         <translation>angewendeter Wert</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because its log is empty.</source>
+        <translation>%1 lehnt ab, weil sein Log leer ist.</translation>
     </message>
 </context>
 </TS>

@@ -32087,10 +32087,6 @@ Click to go to the event that wrote it.</source>
         <translation>选举中的优先级</translation>
     </message>
     <message>
-        <source>%2 finds that the log of %1 is empty.</source>
-        <translation>%2 发现 %1 的日志是空的。</translation>
-    </message>
-    <message>
         <source>Enough servers run, but with these messages blocked nobody can be elected.</source>
         <translation>运行的服务器足够多，但这些消息被阻断时谁也无法当选。</translation>
     </message>
@@ -32318,6 +32314,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>applied value</source>
         <translation>已应用的值</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because its log is empty.</source>
+        <translation>%1 的日志为空，所以拒绝了。</translation>
     </message>
 </context>
 </TS>

@@ -83,7 +83,7 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
     const bool isEmpty = refusing.size() == 1 && then.server(*refusing.begin()).persistent.log.lastIndex() == 0;
     const std::string brief =
         words.say(raft::story::counted(refusing.size(),
-                                       isEmpty ? QT_TRANSLATE_NOOP("text", "%2 finds that the log of %1 is empty.")
+                                       isEmpty ? QT_TRANSLATE_NOOP("text", "%1 refuses, because its log is empty.")
                                                : QT_TRANSLATE_NOOP("text", "%2 repairs the log of %1."),
                                        QT_TRANSLATE_NOOP("text", "%2 repairs the logs of %1."), text.arguments));
     // A step that speaks of refusals has to show them.
@@ -206,14 +206,16 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     const bool deposes = (outcome.marks & raft::mark::kStepDown) != 0 || !step.parts.stepDown.empty();
     // The text before may have told of the candidacy.
     const bool isTold = from > 0 && (history.record(from - 1).marks & raft::mark::kElection) != 0;
-    std::map<raft::Term, Round> rounds = roundsIn(history, from, last);
+    const auto command =
+        step.parts.sending.empty() ? std::nullopt : firstMarked(history, from, last, raft::mark::kClient);
+    const bool tellsRounds = !command && !isTold && (endsElection || (deposes && !hasCandidateAfter(history, from)));
+    std::map<raft::Term, Round> rounds = tellsRounds ? roundsIn(history, from, last) : std::map<raft::Term, Round>();
     // A later election can begin before the last answer of this one arrives.
     if (endsElection && outcome.kind == raft::EventKind::deliver && before.findHost(outcome.server))
         rounds.erase(rounds.upper_bound(termAskedFor(before.server(outcome.server))), rounds.end());
-    if (const auto command = firstMarked(history, from, last, raft::mark::kClient);
-        command && !step.parts.sending.empty())
+    if (command)
         texts.push_back({*command + 1, step.parts.sending});
-    else if (!rounds.empty() && (endsElection || (deposes && !hasCandidateAfter(history, from))) && !isTold)
+    else if (!rounds.empty())
         texts = textsOfRounds(history, rounds, from, deposes, words);
     else
         addRepair(timeline, from, last, words, texts);
