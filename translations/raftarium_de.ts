@@ -30440,10 +30440,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Leader übergibt an einen anderen Server</translation>
     </message>
     <message>
-        <source>Catching up after a snapshot</source>
-        <translation>Aufholen nach einem Snapshot</translation>
-    </message>
-    <message>
         <source>What is not committed can be lost</source>
         <translation>Was nicht committet ist, kann verloren gehen</translation>
     </message>
@@ -30994,8 +30990,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Eine getrennte Verbindung löst Wahl um Wahl aus</translation>
     </message>
     <message>
-        <source>Both majorities hold the joint configuration, so %1 appends the new one.</source>
-        <translation>Beide Mehrheiten haben die gemeinsame Konfiguration, also hängt %1 die neue an.</translation>
+        <source>Both majorities have committed the joint configuration, so %1 appends the new one.</source>
+        <translation>Die gemeinsame Konfiguration ist mit beiden Mehrheiten committet, also hängt %1 die neue an.</translation>
     </message>
     <message>
         <source>%1 has not heard of term %2, and still acts as leader.</source>
@@ -31369,8 +31365,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>So geht es weiter, mit %1 weiteren Leadern.</translation>
     </message>
     <message>
-        <source>%1 holds the entry, but does not know yet that it is committed.</source>
-        <translation>%1 hat den Eintrag, weiß aber noch nicht, dass er committet ist.</translation>
+        <source>%1 holds the entry, but does not know that it is committed.</source>
+        <translation>%1 hat den Eintrag, weiß aber nicht, dass er committet ist.</translation>
     </message>
     <message>
         <source>A message from %2 tells %1 that %3 is committed.</source>
@@ -32348,8 +32344,20 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>angewendeter Wert</translation>
     </message>
     <message>
-        <source>%1 refuses, because its log is empty.</source>
-        <translation>%1 lehnt ab, weil sein Log leer ist.</translation>
+        <source>%1 tells %2 that its log is empty.</source>
+        <translation>%1 meldet %2, dass sein Log leer ist.</translation>
+    </message>
+    <message>
+        <source>The snapshot of %1 counts as a log that ends at index %2, in term %3.</source>
+        <translation>Der Snapshot von %1 zählt als Log, das bei Index %2 in Term %3 endet.</translation>
+    </message>
+    <message>
+        <source>The log of the leader %1 still had that, so no snapshot was needed.</source>
+        <translation>Das Log des Leaders %1 hatte das noch, also war kein Snapshot nötig.</translation>
+    </message>
+    <message>
+        <source>Enough servers hold the change, but its entry is from an earlier term.</source>
+        <translation>Genug Server haben die Änderung, aber ihr Eintrag stammt aus einem früheren Term.</translation>
     </message>
 </context>
 </TS>

@@ -30408,10 +30408,6 @@ Click to go to the event that wrote it.</source>
         <translation>领导者移交给另一台服务器</translation>
     </message>
     <message>
-        <source>Catching up after a snapshot</source>
-        <translation>快照之后的追赶</translation>
-    </message>
-    <message>
         <source>What is not committed can be lost</source>
         <translation>未提交的内容可能丢失</translation>
     </message>
@@ -30962,8 +30958,8 @@ Click to go to the event that wrote it.</source>
         <translation>一条链路断开，选举接连不断</translation>
     </message>
     <message>
-        <source>Both majorities hold the joint configuration, so %1 appends the new one.</source>
-        <translation>两个多数派都已持有联合配置，于是 %1 追加新配置。</translation>
+        <source>Both majorities have committed the joint configuration, so %1 appends the new one.</source>
+        <translation>联合配置已由两个多数派提交，所以 %1 追加新配置。</translation>
     </message>
     <message>
         <source>%1 has not heard of term %2, and still acts as leader.</source>
@@ -31337,8 +31333,8 @@ Click to go to the event that wrote it.</source>
         <translation>如此反复，又换了 %1 任领导者。</translation>
     </message>
     <message>
-        <source>%1 holds the entry, but does not know yet that it is committed.</source>
-        <translation>%1 持有该条目，但还不知道它已提交。</translation>
+        <source>%1 holds the entry, but does not know that it is committed.</source>
+        <translation>%1 持有该条目，但不知道它已提交。</translation>
     </message>
     <message>
         <source>A message from %2 tells %1 that %3 is committed.</source>
@@ -32316,8 +32312,20 @@ Click to go to the event that wrote it.</source>
         <translation>已应用的值</translation>
     </message>
     <message>
-        <source>%1 refuses, because its log is empty.</source>
-        <translation>%1 的日志为空，所以拒绝了。</translation>
+        <source>%1 tells %2 that its log is empty.</source>
+        <translation>%1 告诉 %2 自己的日志为空。</translation>
+    </message>
+    <message>
+        <source>The snapshot of %1 counts as a log that ends at index %2, in term %3.</source>
+        <translation>%1 的快照算作结束于索引 %2、任期 %3 的日志。</translation>
+    </message>
+    <message>
+        <source>The log of the leader %1 still had that, so no snapshot was needed.</source>
+        <translation>领导者 %1 的日志中还有这些内容，所以不需要快照。</translation>
+    </message>
+    <message>
+        <source>Enough servers hold the change, but its entry is from an earlier term.</source>
+        <translation>足够多的服务器持有这项变更，但它的条目来自更早的任期。</translation>
     </message>
 </context>
 </TS>

@@ -135,9 +135,9 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
         const Log& committed = telling.cluster.committed();
         if (isStale && telling.cluster.server(request.server).commitIndex < latest.applied && log.has(latest.applied) &&
             committed.has(latest.applied) && log.at(latest.applied) == committed.at(latest.applied))
-            addSentences(text,
-                         {QT_TRANSLATE_NOOP("text", "%1 holds the entry, but does not know yet that it is committed."),
-                          {server}});
+            addSentences(
+                text,
+                {QT_TRANSLATE_NOOP("text", "%1 holds the entry, but does not know that it is committed."), {server}});
         if (!isStale)
             addSentences(text, unseenWriteText(telling.cluster, request));
         if (telling.reason(Reason::readLocally))

@@ -348,8 +348,7 @@ void Commands::tellOldTerm(const Telling& telling) {
     const std::vector<IndexedEntry> command{{index, open->second.entry}};
     Text text(kOfEarlierTerm, {number(open->second.holders.intersection(voters).size()),
                                countOfVoters(voters, telling.cluster), commandNames(command)});
-    addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 can commit it only together with an entry of its own term."),
-                        {telling.name()}});
+    addSentences(text, {kNeedsOwnEntry, {telling.name()}});
     telling.tell(StoryKind::stuck, std::move(text), serversWith(state.id, open->second.holders), command).isMinor =
         !open->second.entry.command()->isNamed();
 }

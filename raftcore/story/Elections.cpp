@@ -358,6 +358,11 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
             lack.arguments.push_back(number(candidate.persistent.currentTerm));
         addSentences(text, std::move(lack));
     }
+    // Its log looks empty.
+    if (const Log& log = telling.cluster.server(*ahead.begin()).persistent.log; log.lastIndex() == log.baseIndex())
+        addSentences(
+            text, {QT_TRANSLATE_NOOP("text", "The snapshot of %1 counts as a log that ends at index %2, in term %3."),
+                   {telling.cluster.nameOf(*ahead.begin()), number(log.lastIndex()), number(log.lastTerm())}});
     // Otherwise the picture would suggest that the longer log wins.
     if (const LogEnd own = endOf(candidate), other = endOf(telling.cluster.server(*ahead.begin()));
         own.index >= other.index && own.term < other.term)

@@ -254,7 +254,12 @@ void Followers::observeLeader(const Telling& telling) {
             repair.searchedFrom = because.values[of::PeerIndex::before];
         const std::vector<std::string> names{telling.name(), telling.cluster.nameOf(peer)};
         if (!isBack && follower->isActive() && !std::exchange(repair.getsSnapshot, true))
-            telling.tell(StoryKind::snapshot, {kSendsSnapshot, names}, {state.id, peer});
+            telling.tell(
+                StoryKind::snapshot,
+                {QT_TRANSLATE_NOOP("text",
+                                   "%1 no longer has the entries that it wants to send to %2, and sends its snapshot."),
+                 names},
+                {state.id, peer});
         else if (isBack && (++repair.stepsBack == 2 || skips) &&
                  std::exchange(repairTerm_, state.persistent.currentTerm) != state.persistent.currentTerm)
             // For a server that joins with an empty log, that is routine.
@@ -283,8 +288,13 @@ static Text waitingEntryText(const Telling& telling) {
     return {kWaitsForNewEntry, {commandNames({{last, log.at(last)}})}};
 }
 
-/// Names the sender of entries that an earlier leader has written. Empty unless they are all of one such term.
-static Text inheritedText(const Telling& telling, const std::vector<IndexedEntry>& got) {
+/// Says where these entries come from, if a snapshot or an earlier leader could be expected to have brought them.
+static Text originText(const Telling& telling, const std::vector<IndexedEntry>& got) {
+    const auto hasSnapshot = [](const Host& host) { return host.server.state().persistent.log.baseIndex() > 0; };
+    if (!got.empty() && telling.cluster.options().snapshots.everyEntries == 0 &&
+        std::any_of(telling.cluster.hosts().begin(), telling.cluster.hosts().end(), hasSnapshot))
+        return {QT_TRANSLATE_NOOP("text", "The log of the leader %1 still had that, so no snapshot was needed."),
+                {telling.cluster.nameOf(telling.sender())}};
     if (got.empty() || got.front().entry.term != got.back().entry.term ||
         got.back().entry.term >= telling.state().persistent.currentTerm)
         return {};
@@ -325,7 +335,7 @@ void Followers::checkCaughtUp(const Telling& telling) {
     if (!repair.deleted.empty())
         addSentences(text, {kHasDeleted, {telling.name(), commandNamesBeside(repair.deleted, got)}});
     const Text waiting = waitingEntryText(telling);
-    addSentences(text, waiting.empty() && text.next.empty() ? inheritedText(telling, got) : waiting);
+    addSentences(text, waiting.empty() && text.next.empty() ? originText(telling, got) : waiting);
     telling.tell(StoryKind::caughtUp, std::move(text), {telling.host->id()}, got);
 }
 

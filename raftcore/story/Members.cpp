@@ -108,12 +108,26 @@ void Members::observe(const Telling& telling) {
             telling.tellOfHost(
                 StoryKind::configuration,
                 QT_TRANSLATE_NOOP("text", "%1 gives up the change, because the new servers do not catch up."));
+        else if (because.reason == Reason::commitHeldBack)
+            tellInheritedChange(telling, because.values[0]);
         else if (because.reason == Reason::transferGivenUp)
             tellFailedTransfer(telling, because);
         else if (because.reason == Reason::configurationRolledBack && !std::exchange(isRollbackTold_, true))
             telling.tellOfHost(StoryKind::configuration, kRollsBack,
                                {serverNames(telling.state().configuration.voters, telling.cluster)});
     }
+}
+
+/// A leader that has no entry of its own term cannot finish the change of its predecessor.
+void Members::tellInheritedChange(const Telling& telling, Index heldBack) {
+    const ServerState& leader = telling.state();
+    const Term term = leader.persistent.currentTerm;
+    if (heldBack != leader.configurationIndex || leader.persistent.log.lastTerm() == term ||
+        std::exchange(inheritedIn_, term) == term)
+        return;
+    Text text(QT_TRANSLATE_NOOP("text", "Enough servers hold the change, but its entry is from an earlier term."));
+    addSentences(text, {kNeedsOwnEntry, {telling.name()}});
+    telling.tell(StoryKind::configuration, std::move(text), {leader.id});
 }
 
 ServerSet Members::removedButRunning(const Cluster& cluster) const {

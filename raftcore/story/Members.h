@@ -21,7 +21,7 @@ inline constexpr const char* kJoinsAsLearner =
 inline constexpr const char* kJoinAsLearners =
     QT_TRANSLATE_NOOP("text", "%1 join as learners, which get the log but have no vote.");
 inline constexpr const char* kEndsJoint =
-    QT_TRANSLATE_NOOP("text", "Both majorities hold the joint configuration, so %1 appends the new one.");
+    QT_TRANSLATE_NOOP("text", "Both majorities have committed the joint configuration, so %1 appends the new one.");
 
 inline constexpr const char* kCountsAtOnce =
     QT_TRANSLATE_NOOP("text", "%1 uses the new voters %2 at once, so a majority is now %3 of %4.");
@@ -49,6 +49,7 @@ private:
     void tellAppended(const Telling& telling, const Configuration& next, const ServerSet& learnersBefore);
     void followCommits(const Telling& telling);
     void followStuckChange(const Telling& telling);
+    void tellInheritedChange(const Telling& telling, Index heldBack);
 
     /// The last configuration that is committed, and how far the committed log was searched for it.
     Configuration committed_;
@@ -58,6 +59,8 @@ private:
     ServerSet counted_;
     /// The leader whose change cannot be committed, until all within its reach have confirmed the entry; otherwise 0.
     ServerId stuckLeader_ = 0;
+    /// The last term whose leader was said to wait with an earlier leader's change.
+    Term inheritedIn_ = 0;
     bool isRollbackTold_ = false;
 };
 

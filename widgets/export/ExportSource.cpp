@@ -7,6 +7,7 @@
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/StoryBook.h"
+#include "raftcore/story/folding/Folding.h"
 #include "widgets/page/RunView.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/scene/frame/Controller.h"
@@ -93,7 +94,8 @@ bool ExportSource::suitsRows() const {
     const raft::Cluster end = history.stateAfter(to_);
     if (!end.clients().empty() || end.hosts().size() > kMostRows || widthOfLogs(end) > kLongestRow)
         return false;
-    if (isAboutNextIndex_)
+    // In a ring of more than three, the values would touch each other.
+    if (isAboutNextIndex_ || (isAboutValues() && end.hosts().size() > 3))
         return true;
     // A log is longest in the end, or just before it loses entries.
     std::optional<raft::EventIndex> moment = to_;
@@ -225,9 +227,7 @@ void ExportSource::takeView() {
     places_ = view.places;
     const bool wantsTable = settings_.parts && settings_.parts->contains(scene::Part::logs);
     if (settings_.endsOnOutcome && tellsOwnStory() && to_ - from_ <= raft::StoryBook::kLookBack)
-        isAboutNextIndex_ = std::ranges::any_of(raft::storyOf(timeline_, branch_, from_, to_), [](const auto& each) {
-            return each.kind == raft::StoryKind::repair && !each.isMinor;
-        });
+        isAboutNextIndex_ = raft::isAboutSearch(raft::storyOf(timeline_, branch_, from_, to_));
     const bool wantsRows = view.layout == scene::Layout::ring && !settings_.parts && from_ < to_ && tellsOwnStory() &&
                            places_.empty() && suitsRows();
     layout_ = settings_.layout.value_or(wantsTable  ? scene::Layout::ring

@@ -131,7 +131,9 @@ private:
         // Before "The change is committed", a command would be taken for that change. It waits for the next picture.
         Missing later;
         if (step.kind == Kind::configuration && &step != &story_.back() && use_ != StepsFor::video) {
-            const auto isArrival = [](const raft::StoryStep* each) { return each->kind == Kind::command; };
+            const auto isArrival = [&step](const raft::StoryStep* each) {
+                return each->kind == Kind::command && step.commands.empty();
+            };
             std::ranges::copy_if(missing_, std::back_inserter(later), isArrival);
             std::erase_if(missing_, isArrival);
         }

@@ -118,6 +118,7 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
                   .caption = caption,
                   .captionOnWay = caption,
                   .isOfStory = step.isOfStory});
+        slides_.back().view = (*run)->look.options.lesson;
         slides_.back().from = std::max(slides_.back().from, source.lastLeftOutBefore(moment));
         // A clip would wait under the action's text, and show the action only in its last frame.
         if (step.isOfStory && source.timeline().history(moment.branch).actionAt(moment.events - 1))

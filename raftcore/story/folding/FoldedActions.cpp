@@ -77,8 +77,11 @@ Steps withShutdownsAsOne(const Steps& steps, const Cluster& names, const IsPinne
 Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
     const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
         const StoryStep& last = run.back();
+        // After that time, the first server has heard from a leader, and the cluster has been seen without the second.
+        constexpr Time kUntilHeard = 60'000;
         const bool areAlike =
-            (next.text.source == kCrashes || next.text.source == kRestarts) && next.commands == last.commands;
+            (next.text.source == kCrashes || (next.text.source == kRestarts && next.time - last.time < kUntilHeard)) &&
+            next.commands == last.commands;
         const bool comeBackTogether = next.text.source == kRestarts && next.time == last.time && !isPinned(last.event);
         const bool stops = (next.text.source == kCrashes || next.text.source == kIsPaused) && !isPinned(last.event);
         return next.text.source == last.text.source && next.time - last.time < kQuickSuccession &&

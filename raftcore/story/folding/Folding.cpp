@@ -350,11 +350,12 @@ bool endsWithSplitVote(StepRun steps) {
     return last != steps.rend() && last->text.source == kVotesSplit;
 }
 
-/// Whether the server that restarts in the first of these steps is said to learn the commits again.
+/// Whether the server that restarts in the first of these steps is said to learn the commits again, or is read from.
 bool learnsCommitsLater(StepRun steps) {
     return steps.front().text.source == kRestarts &&
            std::any_of(steps.begin(), steps.end(), [&steps](const StoryStep& each) {
-               return each.text.source == kLearnsCommits && each.servers == steps.front().servers;
+               return (each.text.source == kLearnsCommits || each.kind == Kind::read) &&
+                      each.servers == steps.front().servers;
            });
 }
 
@@ -477,12 +478,24 @@ Steps withOneStepPerEvent(const Steps& steps) {
 
 } // namespace
 
+bool isAboutSearch(const std::vector<StoryStep>& steps) {
+    const auto isSearch = [](const StoryStep& each) { return each.kind == Kind::repair && !each.isMinor; };
+    const auto isOtherSubject = [](const StoryStep& each) {
+        return each.kind == Kind::snapshot || each.kind == Kind::configuration || each.kind == Kind::read ||
+               each.kind == Kind::noMajority || each.text.source == kTransfers;
+    };
+    return std::any_of(steps.begin(), steps.end(), isSearch) &&
+           std::none_of(steps.begin(), steps.end(), isOtherSubject);
+}
+
 std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, const IsPinned& isPinned) {
     keepFewBlockades(steps);
     awaitCopies(steps, isPinned);
     const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
     if (!std::all_of(steps.begin(), steps.end(), isMinor))
         std::erase_if(steps, isMinor);
+    if (!isAboutSearch(steps))
+        std::erase_if(steps, [&](const StoryStep& each) { return each.kind == Kind::repair && !isPinned(each.event); });
     takeBackFalseDefeats(steps);
     takeBackFalseRescues(steps);
     steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);

@@ -56,7 +56,7 @@ static int importanceOf(const StoryStep& step) {
     if ((step.text.source == kEndsJoint || step.text.source == kLearnsCommits) && step.kind == Kind::detail)
         return importanceOf(Kind::committed);
     // Without these, what follows looks like a fault of the program.
-    if (step.text.source == kAsksThoughRemoved || step.text.source == kOfEarlierTerm ||
+    if (step.text.source == kAsksThoughRemoved || says(step.text, kNeedsOwnEntry) ||
         step.text.source == kTakesOverLate || step.text.source == kChangeIsStuck ||
         says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);

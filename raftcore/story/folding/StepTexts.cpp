@@ -179,6 +179,7 @@ Text shortestTextOf(const StoryStep& step) {
         text.source == kLosesQuorum || (text.source == kChangeCommitted && says(step.text, kIsNoVoter)) ||
         text.source == kGoesOn || text.source == kGoesOnLong || says(step.text, kHeartbeatsGoOn) ||
         says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) || says(step.text, kTermIsTaken) ||
+        (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration) ||
         std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))

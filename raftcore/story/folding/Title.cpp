@@ -7,6 +7,7 @@
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Settings.h"
 #include "raftcore/story/folding/FoldedActions.h"
+#include "raftcore/story/folding/Folding.h"
 #include "raftcore/story/folding/StepTexts.h"
 
 #include <algorithm>
@@ -374,8 +375,6 @@ static Text titleOfArrangement(const Search& run) {
     if (const auto retry = std::find_if(run.steps.begin(), run.steps.end(), repeats);
         std::any_of(run.steps.begin(), retry, leavesOpen) && run.follows(retry, StoryKind::committed))
         return QT_TRANSLATE_NOOP("text", "A retry can execute a command twice");
-    if (run.follows(run.saying(story::kSendsSnapshot), StoryKind::caughtUp))
-        return QT_TRANSLATE_NOOP("text", "Catching up after a snapshot");
     return {};
 }
 
@@ -414,7 +413,7 @@ static Text titleOfRareThings(const Search& run, const std::vector<Action>& acti
         return QT_TRANSLATE_NOOP("text", "A log's last term matters more than its length");
     if (run.has(StoryKind::lost))
         return QT_TRANSLATE_NOOP("text", "What is not committed can be lost");
-    if (const auto search = run.first(StoryKind::repair); search != run.steps.end() && !search->isMinor)
+    if (isAboutSearch(run.steps))
         return QT_TRANSLATE_NOOP("text", "A leader goes back until a follower's log matches");
     return {};
 }

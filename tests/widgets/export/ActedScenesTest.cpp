@@ -466,7 +466,7 @@ TEST_F(ActedScenes, AFollowerThatAnswersWithAnOldValueIsSaidToHearOfTheCommit) {
     act(write(300, "x=1") + ", " + write(400, "x=2") +
             R"(, {"at": 431, "do": "read", "server": 1, "key": "x", "mode": "local"})",
         70);
-    EXPECT_TRUE(has(texts(), "does not know yet that it is committed")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "does not know that it is committed")) << raft::listOf(texts(), "\n");
     EXPECT_TRUE(has(texts(), "tells S1 that x=2 is committed")) << raft::listOf(texts(), "\n");
 }
 

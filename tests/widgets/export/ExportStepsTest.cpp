@@ -290,7 +290,6 @@ TEST_F(StepsOfExports, ASnapshotHasItsArrowAndIsNoChangeOfMembers) {
             {"do": "submit", "server": 1, "command": "set x 1"}, {"at": 200, "do": "snapshot", "server": 1},
             {"at": 310, "do": "restart", "server": 2}], "ends": {"main": 80}})")
              .value());
-    EXPECT_EQ(source_->title(), "Catching up after a snapshot");
     const std::vector<scene::FigureArrow> arrows = arrowsOfStep("sends its snapshot");
     ASSERT_EQ(arrows.size(), 1U);
     EXPECT_EQ(arrows.front().message.message->kind(), raft::MessageKind::installSnapshot);

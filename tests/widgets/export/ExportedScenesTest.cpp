@@ -291,7 +291,7 @@ TEST_F(StepsOfExports, TheEndOfAJointPhaseIsToldOnce) {
              .value());
 
     const auto isEnd = [](const scene::SheetText& each) { return has({each.main}, "appends the new one."); };
-    EXPECT_TRUE(has(texts(), "Both majorities hold the joint configuration"));
+    EXPECT_TRUE(has(texts(), "Both majorities have committed the joint configuration"));
     EXPECT_FALSE(has(texts(), "S2 is stopped")) << "it is removed";
     EXPECT_EQ(std::ranges::count_if(gif().texts, isEnd), 1);
 

@@ -99,7 +99,7 @@ TEST_F(MemberScenes, DroppingALaterStepKeepsTheMessagesOfAChange) {
     actTwoChangesAtOnce();
     const raft::EventIndex sending = stepWith("make S1 a learner").moment.events - 1;
     raft::StoryChoice choice;
-    choice.setTick(source_->timeline(), stepWith("Both majorities hold").moment, false);
+    choice.setTick(source_->timeline(), stepWith("Both majorities have committed").moment, false);
     open(raft::withStory(run_, choice));
     EXPECT_FALSE(gif().hidden.contains({sending, 2}));
 }
@@ -163,7 +163,7 @@ TEST_F(MemberScenes, ALearnerThatGetsASnapshotLeavesItTheTitle) {
         {"do": "snapshot", "server": 3}, {"at": 915, "do": "setOptions", "jointConsensus": true},
         {"do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"})",
         150);
-    EXPECT_EQ(source_->title(), "Catching up after a snapshot");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a snapshot and a change of members");
 }
 
 TEST_F(MemberScenes, TheFirstClipBeginsAfterAnElectionThatIsLeftOut) {

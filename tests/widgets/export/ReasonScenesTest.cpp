@@ -5,6 +5,8 @@
 
 namespace raftarium {
 
+constexpr const char* kSnapshotsByHand = R"({"snapshots": {"everyEntries": 0, "chunkBytes": 1000}})";
+
 class ReasonScenes : public ActedScenes {
 protected:
     ReasonScenes() { settings_.endsOnOutcome = true; }
@@ -51,7 +53,7 @@ TEST_F(ReasonScenes, ARestartIsSaidToKeepATermThatDeposesTheLeader) {
 TEST_F(ReasonScenes, ASnapshotIsSaidToLeaveOutWhatIsNotCommitted) {
     act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, )" +
             write(420, "x=2") + R"(, {"at": 500, "do": "snapshot", "server": 3})",
-        60, 3, R"({"snapshots": {"everyEntries": 0, "chunkBytes": 1000}})");
+        60, 3, kSnapshotsByHand);
     expectEverywhere("A snapshot holds only what is committed, so the log keeps x=2.");
     const Texts words = wordsOfFigure();
     EXPECT_FALSE(has(words, "1–1")) << "that would be taken for terms";
@@ -126,6 +128,46 @@ TEST_F(ReasonScenes, AVictoryShowsNoVoteOfAnEarlierTerm) {
     const Texts words = wordsOfFigure();
     EXPECT_TRUE(has(words, "voted for S5"));
     EXPECT_FALSE(has(words, "voted for S3"));
+}
+
+TEST_F(ReasonScenes, AChangeOfAnEarlierLeaderWaitsForANewEntry) {
+    act(R"({"event": 26, "time": 277307, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 74, "time": 449899, "do": "removeServer", "server": 5},
+           {"event": 81, "time": 463049, "do": "stop", "server": 3},
+           {"event": 141, "time": 927647, "do": "submit", "server": "leader", "command": "set x 2"})",
+        180, 5, R"({"leaderStickiness": true, "jointConsensus": true})");
+    expectEverywhere("can commit it only together with an entry of its own term.");
+    const std::string figure = raft::listOf(texts(StepsFor::figure), "\n");
+    EXPECT_LT(figure.find("sends x=2"), figure.find("x=2 is committed")) << figure;
+}
+
+TEST_F(ReasonScenes, RestartsThatAreApartEachSayWhatTheyChange) {
+    act(write(444, "x=1") + R"(, {"at": 597, "do": "stop", "server": 1}, {"at": 691, "do": "stop", "server": 2},
+           {"at": 834, "do": "removeServer", "server": 1}, {"at": 991, "do": "restart", "server": 1},
+           {"at": 1186, "do": "restart", "server": 2})",
+        124, 3, R"({"jointConsensus": true})");
+    EXPECT_TRUE(has(texts(), "S1 restarts. S3 still leads, but cannot commit."));
+    EXPECT_FALSE(has(texts(), "can elect a leader again")) << "S1 has missed the change, and gets no vote";
+}
+
+TEST_F(ReasonScenes, ASnapshotIsSaidToCountInAVote) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(310, "x=1") +
+            R"(, {"at": 450, "do": "snapshot", "server": 2}, {"do": "stop", "server": 3},
+               {"do": "restart", "server": 1}, {"do": "timeout", "server": 1})",
+        60, 3, kSnapshotsByHand);
+    expectEverywhere("The snapshot of S2 counts as a log that ends at index 1, in term 1.");
+}
+
+TEST_F(ReasonScenes, ACatchUpFromALogIsSaidToNeedNoSnapshot) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(310, "x=1") +
+            R"(, {"at": 450, "do": "snapshot", "server": 2}, {"at": 460, "do": "restart", "server": 1})",
+        60, 3, kSnapshotsByHand);
+    expectEverywhere("so no snapshot was needed.");
+}
+
+TEST_F(ReasonScenes, TheValuesOfFiveServersAreInRows) {
+    act(write(300, "x=1") + R"(, {"at": 450, "do": "read", "server": 1, "key": "x", "mode": "local"})", 70, 5);
+    EXPECT_TRUE(source_->look({960, 540}, {scene::Part::stage}).options.hasRows());
 }
 
 } // namespace raftarium
