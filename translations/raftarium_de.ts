@@ -30200,10 +30200,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Wahl der Schritte für den Export</translation>
     </message>
     <message>
-        <source>Changing the members of a Raft cluster</source>
-        <translation>Die Mitglieder eines Raft-Clusters ändern</translation>
-    </message>
-    <message>
         <source>%1 begins a joint configuration.</source>
         <translation>%1 beginnt eine gemeinsame Konfiguration.</translation>
     </message>
@@ -30222,10 +30218,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>An election begins.</source>
         <translation>Eine Wahl beginnt.</translation>
-    </message>
-    <message>
-        <source>Snapshots in Raft</source>
-        <translation>Snapshots in Raft</translation>
     </message>
     <message>
         <source>Asking for that changes nobody&apos;s term.</source>
@@ -30436,54 +30428,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Lauf, der %1 verletzt</translation>
     </message>
     <message>
-        <source>A leader hands over to another server</source>
-        <translation>Ein Leader übergibt an einen anderen Server</translation>
-    </message>
-    <message>
-        <source>What is not committed can be lost</source>
-        <translation>Was nicht committet ist, kann verloren gehen</translation>
-    </message>
-    <message>
-        <source>A server with an old log is refused a vote</source>
-        <translation>Einem Server mit altem Log wird die Stimme verweigert</translation>
-    </message>
-    <message>
-        <source>A split vote</source>
-        <translation>Ein Patt bei der Wahl</translation>
-    </message>
-    <message>
-        <source>Reading from a Raft cluster</source>
-        <translation>Aus einem Raft-Cluster lesen</translation>
-    </message>
-    <message>
-        <source>A higher term makes the leader step down</source>
-        <translation>Ein höherer Term lässt den Leader zurücktreten</translation>
-    </message>
-    <message>
-        <source>A new election after a crash</source>
-        <translation>Eine neue Wahl nach einem Absturz</translation>
-    </message>
-    <message>
-        <source>The cluster elects a new leader</source>
-        <translation>Der Cluster wählt einen neuen Leader</translation>
-    </message>
-    <message>
-        <source>No commit without a majority</source>
-        <translation>Kein Commit ohne Mehrheit</translation>
-    </message>
-    <message>
-        <source>No election without a majority</source>
-        <translation>Keine Wahl ohne Mehrheit</translation>
-    </message>
-    <message>
-        <source>A follower falls behind, and catches up</source>
-        <translation>Ein Follower fällt zurück und holt auf</translation>
-    </message>
-    <message>
-        <source>A majority is enough to commit</source>
-        <translation>Eine Mehrheit genügt zum Committen</translation>
-    </message>
-    <message>
         <source>In all: %1. In each exercise, half of the points are for the answer, if it is wholly right. The other half are for the reason, also if the answer has a slip.</source>
         <translation>Insgesamt: %1. In jeder Aufgabe gibt es die Hälfte der Punkte für die Antwort, wenn sie ganz richtig ist. Die andere Hälfte gibt es für die Begründung, auch wenn die Antwort einen Flüchtigkeitsfehler hat.</translation>
     </message>
@@ -30577,14 +30521,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>alt %1, neu %2</translation>
     </message>
     <message>
-        <source>Without a majority, no commit and no election</source>
-        <translation>Ohne Mehrheit kein Commit und keine Wahl</translation>
-    </message>
-    <message>
-        <source>What is committed survives a leader&apos;s crash</source>
-        <translation>Was committet ist, übersteht den Absturz des Leaders</translation>
-    </message>
-    <message>
         <source>Neither lengths nor last terms decide alone</source>
         <translation>Weder Längen noch letzte Terms entscheiden allein</translation>
     </message>
@@ -30635,14 +30571,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>They carry %1.</source>
         <translation>Sie enthalten %1.</translation>
-    </message>
-    <message>
-        <source>A paused leader is replaced</source>
-        <translation>Ein pausierter Leader wird abgelöst</translation>
-    </message>
-    <message>
-        <source>A lost message does not stop a commit</source>
-        <translation>Eine verlorene Nachricht verhindert keinen Commit</translation>
     </message>
     <message>
         <source>Entries: term, command</source>
@@ -30905,10 +30833,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Raft in einem unzuverlässigen Netz</translation>
     </message>
     <message>
-        <source>The order of the log decides between commands</source>
-        <translation>Die Reihenfolge im Log entscheidet zwischen Befehlen</translation>
-    </message>
-    <message>
         <source>%1 crashes, and its last messages to %2 are lost.</source>
         <translation>%1 stürzt ab, und seine letzten Nachrichten an %2 gehen verloren.</translation>
     </message>
@@ -30958,10 +30882,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 sind entfernt.</translation>
     </message>
     <message>
-        <source>A local read can return an old value</source>
-        <translation>Lokales Lesen kann einen alten Wert liefern</translation>
-    </message>
-    <message>
         <source>They</source>
         <translation>Sie</translation>
     </message>
@@ -30984,10 +30904,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 wins term %2.</source>
         <translation>%1 gewinnt Term %2.</translation>
-    </message>
-    <message>
-        <source>One cut link causes election after election</source>
-        <translation>Eine getrennte Verbindung löst Wahl um Wahl aus</translation>
     </message>
     <message>
         <source>Both majorities have committed the joint configuration, so %1 appends the new one.</source>
@@ -31023,10 +30939,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>CheckQuorum wird eingeschaltet: Ein Leader tritt jetzt zurück, wenn er von keiner Mehrheit hört.</translation>
     </message>
     <message>
-        <source>First without %1, then with it</source>
-        <translation>Erst ohne %1, dann damit</translation>
-    </message>
-    <message>
         <source>The log of %1 does not match, so %2 tries an earlier index.</source>
         <translation>Das Log von %1 passt nicht, also versucht %2 einen früheren Index.</translation>
     </message>
@@ -31057,10 +30969,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 times out, and asks for votes.</source>
         <translation>Der Timer von %1 läuft ab, und er bittet um Stimmen.</translation>
-    </message>
-    <message>
-        <source>What is committed survives a crash of all servers</source>
-        <translation>Was committet ist, übersteht den Absturz aller Server</translation>
     </message>
     <message>
         <source>%1 hears of term %2 from %3, and steps down.</source>
@@ -31105,14 +31013,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 are a majority.</source>
         <translation>%1 sind eine Mehrheit.</translation>
-    </message>
-    <message>
-        <source>A leader that hears no answers cannot commit</source>
-        <translation>Ein Leader, der keine Antworten hört, kann nicht committen</translation>
-    </message>
-    <message>
-        <source>Followers fall behind, and catch up</source>
-        <translation>Follower fallen zurück und holen auf</translation>
     </message>
     <message>
         <source>learner, without a vote</source>
@@ -31161,22 +31061,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>When votes get lost</source>
         <translation>Wenn Stimmen verloren gehen</translation>
-    </message>
-    <message>
-        <source>A removed server disturbs the cluster</source>
-        <translation>Ein entfernter Server stört den Cluster</translation>
-    </message>
-    <message>
-        <source>A learner gets the log, but does not count</source>
-        <translation>Ein Learner bekommt das Log, zählt aber nicht mit</translation>
-    </message>
-    <message>
-        <source>A vote survives a crash</source>
-        <translation>Eine Stimme übersteht einen Absturz</translation>
-    </message>
-    <message>
-        <source>Each server has one vote in each term</source>
-        <translation>Jeder Server hat in jedem Term eine Stimme</translation>
     </message>
     <message>
         <source>a change of members</source>
@@ -31259,10 +31143,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 ist noch in Term %2, also hat %3 keinen Grund zurückzutreten.</translation>
     </message>
     <message>
-        <source>A leader removes itself, and then steps down</source>
-        <translation>Ein Leader entfernt sich selbst und tritt dann zurück</translation>
-    </message>
-    <message>
         <source>follower with timer</source>
         <translation>Follower mit Timer</translation>
     </message>
@@ -31303,18 +31183,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Wegen seiner schnellen Uhr lief der Timer von %1 zuerst ab.</translation>
     </message>
     <message>
-        <source>A candidate crashes during its election</source>
-        <translation>Ein Kandidat stürzt während seiner Wahl ab</translation>
-    </message>
-    <message>
-        <source>A server with a fast clock times out first</source>
-        <translation>Bei einer schnellen Uhr läuft der Timer zuerst ab</translation>
-    </message>
-    <message>
-        <source>Only the leader takes commands</source>
-        <translation>Nur der Leader nimmt Befehle an</translation>
-    </message>
-    <message>
         <source>ask %1</source>
         <extracomment>A server&apos;s answer to a client</extracomment>
         <translation>frag %1</translation>
@@ -31344,10 +31212,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 haben %2, das sind zu wenige für einen Commit.</translation>
     </message>
     <message>
-        <source>A restarted server must learn again what is committed</source>
-        <translation>Nach einem Neustart muss ein Server wieder erfahren, was committet ist</translation>
-    </message>
-    <message>
         <source>%1 begins a joint configuration of the old and the new voters.</source>
         <translation>%1 beginnt eine gemeinsame Konfiguration der alten und der neuen Wähler.</translation>
     </message>
@@ -31371,10 +31235,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A message from %2 tells %1 that %3 is committed.</source>
         <translation>Eine Nachricht von %2 sagt %1, dass %3 committet ist.</translation>
-    </message>
-    <message>
-        <source>A leader that restarts is only a follower</source>
-        <translation>Ein Leader ist nach dem Neustart nur Follower</translation>
     </message>
     <message>
         <source>What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.</source>
@@ -31435,14 +31295,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>When a link is slow</source>
         <translation>Wenn eine Verbindung langsam ist</translation>
-    </message>
-    <message>
-        <source>When a transfer of leadership fails</source>
-        <translation>Wenn die Übergabe der Führung scheitert</translation>
-    </message>
-    <message>
-        <source>A leader tries to hand over</source>
-        <translation>Ein Leader versucht zu übergeben</translation>
     </message>
     <message>
         <source>%1 gets the missing entries in order.</source>
@@ -31511,14 +31363,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source> crashes</source>
         <translation> Abstürze</translation>
-    </message>
-    <message>
-        <source>A log&apos;s last term matters more than its length</source>
-        <translation>Der letzte Term eines Logs zählt mehr als seine Länge</translation>
-    </message>
-    <message>
-        <source>A short fault causes no election, but a long one does</source>
-        <translation>Eine kurze Störung löst keine Wahl aus, eine lange schon</translation>
     </message>
     <message>
         <source>That includes entry %1, but not yet the same command in entry %2.</source>
@@ -31705,10 +31549,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Server, der empfangen, aber nicht senden kann</translation>
     </message>
     <message>
-        <source>A leader hands over before it is shut down</source>
-        <translation>Ein Leader übergibt, bevor er heruntergefahren wird</translation>
-    </message>
-    <message>
         <source>The logs of %1 do not match the leader&apos;s, so %2 tries an earlier index.</source>
         <translation>Die Logs von %1 passen nicht zu dem des Leaders, also versucht %2 einen früheren Index.</translation>
     </message>
@@ -31725,18 +31565,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Einstellungen für Snapshots ändern sich.</translation>
     </message>
     <message>
-        <source>A copy counts even after its server is gone</source>
-        <translation>Eine Kopie zählt auch, wenn ihr Server fort ist</translation>
-    </message>
-    <message>
-        <source>Each commit can have a different majority</source>
-        <translation>Jeder Commit kann eine andere Mehrheit haben</translation>
-    </message>
-    <message>
-        <source>One cut link deposes a healthy leader</source>
-        <translation>Eine getrennte Verbindung stürzt einen gesunden Leader</translation>
-    </message>
-    <message>
         <source>snap</source>
         <extracomment>Short for &quot;snapshot&quot;, in a narrow cell of a log</extracomment>
         <translation>Snap</translation>
@@ -31748,10 +31576,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 cannot commit that read, so it gives no answer rather than risk an old one.</source>
         <translation>%1 kann dieses Lesen nicht committen und antwortet lieber nicht, als eine alte Antwort zu riskieren.</translation>
-    </message>
-    <message>
-        <source>A retry can execute a command twice</source>
-        <translation>Ein erneuter Versuch kann einen Befehl zweimal ausführen</translation>
     </message>
     <message>
         <source>The vote of %1 comes too late.</source>
@@ -31863,14 +31687,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Eine Mehrheit hat %2, aber %1 weiß das nicht und kann noch nicht committen.</translation>
     </message>
     <message>
-        <source>A leader crashes before a command is committed</source>
-        <translation>Ein Leader stürzt ab, bevor ein Befehl committet ist</translation>
-    </message>
-    <message>
-        <source>A leader commits only when it hears from a majority</source>
-        <translation>Ein Leader committet erst, wenn er von einer Mehrheit hört</translation>
-    </message>
-    <message>
         <source>message with a snapshot</source>
         <translation>Nachricht mit einem Snapshot</translation>
     </message>
@@ -31893,10 +31709,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 comes back as a follower. Its disk has kept term, vote and log, but not its role or its commit index.</source>
         <translation>%1 kommt als Follower zurück. Seine Platte hat Term, Stimme und Log behalten, aber nicht seine Rolle und seinen Commit-Index.</translation>
-    </message>
-    <message>
-        <source>With PreVote, a server that returns does not disturb the leader</source>
-        <translation>Mit PreVote stört ein zurückkehrender Server den Leader nicht</translation>
     </message>
     <message>
         <source>They have deleted %1 because of a conflict.</source>
@@ -31925,14 +31737,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>No majority is left: %1 has only %2 of %3.</source>
         <translation>Es gibt keine Mehrheit mehr: %1 hat nur %2 von %3.</translation>
-    </message>
-    <message>
-        <source>CheckQuorum and PreVote: a cut-off leader steps down, and returns quietly</source>
-        <translation>CheckQuorum und PreVote: Ein abgeschnittener Leader tritt zurück und kommt still wieder</translation>
-    </message>
-    <message>
-        <source>CheckQuorum: a leader without a majority steps down</source>
-        <translation>CheckQuorum: Ein Leader ohne Mehrheit tritt zurück</translation>
     </message>
     <message>
         <source>%1 asks for votes, but reaches no majority.</source>
@@ -32015,10 +31819,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 muss erst aufholen.</translation>
     </message>
     <message>
-        <source>A leader goes back until a follower&apos;s log matches</source>
-        <translation>Ein Leader geht zurück, bis das Log eines Followers passt</translation>
-    </message>
-    <message>
         <source>The entries follow.</source>
         <translation>Die Einträge folgen.</translation>
     </message>
@@ -32085,22 +31885,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Its log ends in term %1, not %2.</source>
         <translation>Sein Log endet in Term %1, nicht %2.</translation>
-    </message>
-    <message>
-        <source>Only one change of members at a time</source>
-        <translation>Immer nur eine Änderung der Mitglieder</translation>
-    </message>
-    <message>
-        <source>An entry on a majority can still be overwritten</source>
-        <translation>Auch ein Eintrag auf einer Mehrheit kann überschrieben werden</translation>
-    </message>
-    <message>
-        <source>Only a server with all committed entries can win</source>
-        <translation>Nur ein Server mit allen committeten Einträgen kann gewinnen</translation>
-    </message>
-    <message>
-        <source>A server that has missed elections jumps to the current term</source>
-        <translation>Ein Server, der Wahlen verpasst hat, springt zum aktuellen Term</translation>
     </message>
     <message>
         <source>Priority</source>
@@ -32211,18 +31995,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Wenn Bitten um Stimmen verloren gehen</translation>
     </message>
     <message>
-        <source>Heartbeats must come sooner than election timeouts</source>
-        <translation>Heartbeats müssen vor dem Wahl-Timeout kommen</translation>
-    </message>
-    <message>
-        <source>A vote counts even after its server has crashed</source>
-        <translation>Eine Stimme zählt auch nach dem Absturz ihres Servers</translation>
-    </message>
-    <message>
-        <source>Several servers can act as leader, but only the newest commits</source>
-        <translation>Mehrere Server können als Leader auftreten, aber nur der neueste committet</translation>
-    </message>
-    <message>
         <source>Nobody has won yet, and %1 asks for votes in term %2.</source>
         <translation>Noch hat niemand gewonnen, und %1 bittet in Term %2 um Stimmen.</translation>
     </message>
@@ -32262,18 +32034,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Raft, step by step: %1</source>
         <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
         <translation>Raft, Schritt für Schritt: %1</translation>
-    </message>
-    <message>
-        <source>A voter becomes a learner, and no longer counts</source>
-        <translation>Ein Wähler wird Learner und zählt nicht mehr</translation>
-    </message>
-    <message>
-        <source>A change of members can be undone until it is committed</source>
-        <translation>Eine Änderung der Mitglieder kann bis zu ihrem Commit zurückgenommen werden</translation>
-    </message>
-    <message>
-        <source>Joint consensus needs both majorities</source>
-        <translation>Joint Consensus braucht beide Mehrheiten</translation>
     </message>
     <message>
         <source>Its disk has kept term %1.</source>
@@ -32358,6 +32118,34 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Enough servers hold the change, but its entry is from an earlier term.</source>
         <translation>Genug Server haben die Änderung, aber ihr Eintrag stammt aus einem früheren Term.</translation>
+    </message>
+    <message>
+        <source>a lost message</source>
+        <translation>eine verlorene Nachricht</translation>
+    </message>
+    <message>
+        <source> lost messages</source>
+        <translation> verlorene Nachrichten</translation>
+    </message>
+    <message>
+        <source>a read</source>
+        <translation>ein Lesezugriff</translation>
+    </message>
+    <message>
+        <source> reads</source>
+        <translation> Lesezugriffe</translation>
+    </message>
+    <message>
+        <source>a lost command</source>
+        <translation>ein verlorener Befehl</translation>
+    </message>
+    <message>
+        <source>a new election</source>
+        <translation>eine neue Wahl</translation>
+    </message>
+    <message>
+        <source>a catch-up</source>
+        <translation>ein Aufholen</translation>
     </message>
 </context>
 </TS>

@@ -30168,10 +30168,6 @@ Click to go to the event that wrote it.</source>
         <translation>选择要导出的步骤</translation>
     </message>
     <message>
-        <source>Changing the members of a Raft cluster</source>
-        <translation>变更 Raft 集群的成员</translation>
-    </message>
-    <message>
         <source>%1 begins a joint configuration.</source>
         <translation>%1 开始联合配置。</translation>
     </message>
@@ -30190,10 +30186,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>An election begins.</source>
         <translation>选举开始。</translation>
-    </message>
-    <message>
-        <source>Snapshots in Raft</source>
-        <translation>Raft 中的快照</translation>
     </message>
     <message>
         <source>Asking for that changes nobody&apos;s term.</source>
@@ -30404,54 +30396,6 @@ Click to go to the event that wrote it.</source>
         <translation>一次违反%1的运行</translation>
     </message>
     <message>
-        <source>A leader hands over to another server</source>
-        <translation>领导者移交给另一台服务器</translation>
-    </message>
-    <message>
-        <source>What is not committed can be lost</source>
-        <translation>未提交的内容可能丢失</translation>
-    </message>
-    <message>
-        <source>A server with an old log is refused a vote</source>
-        <translation>日志过旧的服务器得不到选票</translation>
-    </message>
-    <message>
-        <source>A split vote</source>
-        <translation>选票被瓜分</translation>
-    </message>
-    <message>
-        <source>Reading from a Raft cluster</source>
-        <translation>从 Raft 集群读取</translation>
-    </message>
-    <message>
-        <source>A higher term makes the leader step down</source>
-        <translation>更高的任期使领导者退位</translation>
-    </message>
-    <message>
-        <source>A new election after a crash</source>
-        <translation>崩溃后的重新选举</translation>
-    </message>
-    <message>
-        <source>The cluster elects a new leader</source>
-        <translation>集群选出新的领导者</translation>
-    </message>
-    <message>
-        <source>No commit without a majority</source>
-        <translation>没有多数派就不能提交</translation>
-    </message>
-    <message>
-        <source>No election without a majority</source>
-        <translation>没有多数派就无人当选</translation>
-    </message>
-    <message>
-        <source>A follower falls behind, and catches up</source>
-        <translation>跟随者落后，又追了上来</translation>
-    </message>
-    <message>
-        <source>A majority is enough to commit</source>
-        <translation>多数派就足以提交</translation>
-    </message>
-    <message>
         <source>In all: %1. In each exercise, half of the points are for the answer, if it is wholly right. The other half are for the reason, also if the answer has a slip.</source>
         <translation>总计：%1。每题一半的分数给答案，须完全正确。另一半给理由，即使答案有小失误也可得分。</translation>
     </message>
@@ -30545,14 +30489,6 @@ Click to go to the event that wrote it.</source>
         <translation>旧 %1，新 %2</translation>
     </message>
     <message>
-        <source>Without a majority, no commit and no election</source>
-        <translation>没有多数派，既不能提交也无人当选</translation>
-    </message>
-    <message>
-        <source>What is committed survives a leader&apos;s crash</source>
-        <translation>已提交的内容不会因领导者崩溃而丢失</translation>
-    </message>
-    <message>
         <source>Neither lengths nor last terms decide alone</source>
         <translation>只看长度或只看最后的任期都不够</translation>
     </message>
@@ -30603,14 +30539,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>They carry %1.</source>
         <translation>它们带有 %1。</translation>
-    </message>
-    <message>
-        <source>A paused leader is replaced</source>
-        <translation>暂停的领导者被取代</translation>
-    </message>
-    <message>
-        <source>A lost message does not stop a commit</source>
-        <translation>丢失一条消息不妨碍提交</translation>
     </message>
     <message>
         <source>Entries: term, command</source>
@@ -30873,10 +30801,6 @@ Click to go to the event that wrote it.</source>
         <translation>不可靠网络上的 Raft</translation>
     </message>
     <message>
-        <source>The order of the log decides between commands</source>
-        <translation>日志中的顺序决定命令的先后</translation>
-    </message>
-    <message>
         <source>%1 crashes, and its last messages to %2 are lost.</source>
         <translation>%1 崩溃，它最后发给 %2 的消息丢失了。</translation>
     </message>
@@ -30926,10 +30850,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 已被移除。</translation>
     </message>
     <message>
-        <source>A local read can return an old value</source>
-        <translation>本地读取可能返回旧值</translation>
-    </message>
-    <message>
         <source>They</source>
         <translation>它们</translation>
     </message>
@@ -30952,10 +30872,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 wins term %2.</source>
         <translation>%1 赢得任期 %2。</translation>
-    </message>
-    <message>
-        <source>One cut link causes election after election</source>
-        <translation>一条链路断开，选举接连不断</translation>
     </message>
     <message>
         <source>Both majorities have committed the joint configuration, so %1 appends the new one.</source>
@@ -30991,10 +30907,6 @@ Click to go to the event that wrote it.</source>
         <translation>开启 CheckQuorum：领导者收不到多数派的消息就会退位。</translation>
     </message>
     <message>
-        <source>First without %1, then with it</source>
-        <translation>先不用 %1，再启用它</translation>
-    </message>
-    <message>
         <source>The log of %1 does not match, so %2 tries an earlier index.</source>
         <translation>%1 的日志不匹配，因此 %2 尝试更早的索引。</translation>
     </message>
@@ -31025,10 +30937,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 times out, and asks for votes.</source>
         <translation>%1 超时，并请求投票。</translation>
-    </message>
-    <message>
-        <source>What is committed survives a crash of all servers</source>
-        <translation>已提交的内容在所有服务器崩溃后依然存在</translation>
     </message>
     <message>
         <source>%1 hears of term %2 from %3, and steps down.</source>
@@ -31073,14 +30981,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 are a majority.</source>
         <translation>%1 构成多数派。</translation>
-    </message>
-    <message>
-        <source>A leader that hears no answers cannot commit</source>
-        <translation>收不到回复的领导者无法提交</translation>
-    </message>
-    <message>
-        <source>Followers fall behind, and catch up</source>
-        <translation>多个跟随者落后，又追了上来</translation>
     </message>
     <message>
         <source>learner, without a vote</source>
@@ -31129,22 +31029,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>When votes get lost</source>
         <translation>当选票丢失时</translation>
-    </message>
-    <message>
-        <source>A removed server disturbs the cluster</source>
-        <translation>被移除的服务器干扰集群</translation>
-    </message>
-    <message>
-        <source>A learner gets the log, but does not count</source>
-        <translation>学习者获得日志，但不计算在内</translation>
-    </message>
-    <message>
-        <source>A vote survives a crash</source>
-        <translation>投票在崩溃后依然保留</translation>
-    </message>
-    <message>
-        <source>Each server has one vote in each term</source>
-        <translation>每台服务器在每个任期只有一票</translation>
     </message>
     <message>
         <source>a change of members</source>
@@ -31227,10 +31111,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 仍在任期 %2，所以 %3 没有理由退位。</translation>
     </message>
     <message>
-        <source>A leader removes itself, and then steps down</source>
-        <translation>领导者移除自己，然后退位</translation>
-    </message>
-    <message>
         <source>follower with timer</source>
         <translation>跟随者及其计时器</translation>
     </message>
@@ -31271,18 +31151,6 @@ Click to go to the event that wrote it.</source>
         <translation>由于时钟走得快，%1 最先超时。</translation>
     </message>
     <message>
-        <source>A candidate crashes during its election</source>
-        <translation>候选人在选举途中崩溃</translation>
-    </message>
-    <message>
-        <source>A server with a fast clock times out first</source>
-        <translation>时钟走得快的服务器最先超时</translation>
-    </message>
-    <message>
-        <source>Only the leader takes commands</source>
-        <translation>只有领导者接受命令</translation>
-    </message>
-    <message>
         <source>ask %1</source>
         <extracomment>A server&apos;s answer to a client</extracomment>
         <translation>请找 %1</translation>
@@ -31312,10 +31180,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 持有 %2，数量不足以提交。</translation>
     </message>
     <message>
-        <source>A restarted server must learn again what is committed</source>
-        <translation>重启的服务器必须重新得知哪些已提交</translation>
-    </message>
-    <message>
         <source>%1 begins a joint configuration of the old and the new voters.</source>
         <translation>%1 开始一个由新旧投票成员组成的联合配置。</translation>
     </message>
@@ -31339,10 +31203,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A message from %2 tells %1 that %3 is committed.</source>
         <translation>来自 %2 的消息告诉 %1，%3 已提交。</translation>
-    </message>
-    <message>
-        <source>A leader that restarts is only a follower</source>
-        <translation>重启后的领导者只是跟随者</translation>
     </message>
     <message>
         <source>What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.</source>
@@ -31403,14 +31263,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>When a link is slow</source>
         <translation>当一条链路很慢时</translation>
-    </message>
-    <message>
-        <source>When a transfer of leadership fails</source>
-        <translation>当领导权转移失败时</translation>
-    </message>
-    <message>
-        <source>A leader tries to hand over</source>
-        <translation>领导者尝试交接</translation>
     </message>
     <message>
         <source>%1 gets the missing entries in order.</source>
@@ -31479,14 +31331,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source> crashes</source>
         <translation> 次崩溃</translation>
-    </message>
-    <message>
-        <source>A log&apos;s last term matters more than its length</source>
-        <translation>日志最后的任期比长度更重要</translation>
-    </message>
-    <message>
-        <source>A short fault causes no election, but a long one does</source>
-        <translation>短暂的故障不会引起选举，长时间的才会</translation>
     </message>
     <message>
         <source>That includes entry %1, but not yet the same command in entry %2.</source>
@@ -31673,10 +31517,6 @@ Click to go to the event that wrote it.</source>
         <translation>能接收却发不出消息的服务器</translation>
     </message>
     <message>
-        <source>A leader hands over before it is shut down</source>
-        <translation>领导者先交接再停机</translation>
-    </message>
-    <message>
         <source>The logs of %1 do not match the leader&apos;s, so %2 tries an earlier index.</source>
         <translation>%1 的日志与领导者的不匹配，所以 %2 尝试更早的索引。</translation>
     </message>
@@ -31693,18 +31533,6 @@ Click to go to the event that wrote it.</source>
         <translation>快照的设置改变了。</translation>
     </message>
     <message>
-        <source>A copy counts even after its server is gone</source>
-        <translation>服务器不在了，它的副本仍然算数</translation>
-    </message>
-    <message>
-        <source>Each commit can have a different majority</source>
-        <translation>每次提交可以由不同的多数派完成</translation>
-    </message>
-    <message>
-        <source>One cut link deposes a healthy leader</source>
-        <translation>一条断开的链路让健康的领导者退位</translation>
-    </message>
-    <message>
         <source>snap</source>
         <extracomment>Short for &quot;snapshot&quot;, in a narrow cell of a log</extracomment>
         <translation>快照</translation>
@@ -31716,10 +31544,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 cannot commit that read, so it gives no answer rather than risk an old one.</source>
         <translation>%1 无法提交这次读取，所以宁可不回答，也不冒险给出旧值。</translation>
-    </message>
-    <message>
-        <source>A retry can execute a command twice</source>
-        <translation>重试可能让一条命令执行两次</translation>
     </message>
     <message>
         <source>The vote of %1 comes too late.</source>
@@ -31831,14 +31655,6 @@ Click to go to the event that wrote it.</source>
         <translation>多数派持有 %2，但 %1 并不知道，所以还不能提交。</translation>
     </message>
     <message>
-        <source>A leader crashes before a command is committed</source>
-        <translation>领导者在命令提交之前崩溃</translation>
-    </message>
-    <message>
-        <source>A leader commits only when it hears from a majority</source>
-        <translation>领导者收到多数派的回复后才提交</translation>
-    </message>
-    <message>
         <source>message with a snapshot</source>
         <translation>携带快照的消息</translation>
     </message>
@@ -31861,10 +31677,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 comes back as a follower. Its disk has kept term, vote and log, but not its role or its commit index.</source>
         <translation>%1 以跟随者的身份回来。它的磁盘保留了任期、投票和日志，但没有保留角色和提交索引。</translation>
-    </message>
-    <message>
-        <source>With PreVote, a server that returns does not disturb the leader</source>
-        <translation>有了 PreVote，回归的服务器不会干扰领导者</translation>
     </message>
     <message>
         <source>They have deleted %1 because of a conflict.</source>
@@ -31893,14 +31705,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>No majority is left: %1 has only %2 of %3.</source>
         <translation>不再有多数派：%1 只有 %3 台中的 %2 台。</translation>
-    </message>
-    <message>
-        <source>CheckQuorum and PreVote: a cut-off leader steps down, and returns quietly</source>
-        <translation>CheckQuorum 与 PreVote：被隔离的领导者退位，并平静地回归</translation>
-    </message>
-    <message>
-        <source>CheckQuorum: a leader without a majority steps down</source>
-        <translation>CheckQuorum：失去多数派的领导者会退位</translation>
     </message>
     <message>
         <source>%1 asks for votes, but reaches no majority.</source>
@@ -31983,10 +31787,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 必须先追上。</translation>
     </message>
     <message>
-        <source>A leader goes back until a follower&apos;s log matches</source>
-        <translation>领导者不断回退，直到跟随者的日志匹配</translation>
-    </message>
-    <message>
         <source>The entries follow.</source>
         <translation>条目随后送达。</translation>
     </message>
@@ -32053,22 +31853,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Its log ends in term %1, not %2.</source>
         <translation>它的日志止于任期 %1，而不是 %2。</translation>
-    </message>
-    <message>
-        <source>Only one change of members at a time</source>
-        <translation>一次只能进行一项成员变更</translation>
-    </message>
-    <message>
-        <source>An entry on a majority can still be overwritten</source>
-        <translation>多数派持有的条目仍可能被覆盖</translation>
-    </message>
-    <message>
-        <source>Only a server with all committed entries can win</source>
-        <translation>只有持有全部已提交条目的服务器才能当选</translation>
-    </message>
-    <message>
-        <source>A server that has missed elections jumps to the current term</source>
-        <translation>错过选举的服务器直接跳到当前任期</translation>
     </message>
     <message>
         <source>Priority</source>
@@ -32179,18 +31963,6 @@ Click to go to the event that wrote it.</source>
         <translation>当投票请求丢失时</translation>
     </message>
     <message>
-        <source>Heartbeats must come sooner than election timeouts</source>
-        <translation>心跳必须早于选举超时到来</translation>
-    </message>
-    <message>
-        <source>A vote counts even after its server has crashed</source>
-        <translation>服务器崩溃后，它的选票仍然有效</translation>
-    </message>
-    <message>
-        <source>Several servers can act as leader, but only the newest commits</source>
-        <translation>多台服务器可以同时自认领导者，但只有最新的能提交</translation>
-    </message>
-    <message>
         <source>Nobody has won yet, and %1 asks for votes in term %2.</source>
         <translation>还没有人当选，%1 在任期 %2 请求投票。</translation>
     </message>
@@ -32230,18 +32002,6 @@ Click to go to the event that wrote it.</source>
         <source>Raft, step by step: %1</source>
         <extracomment>Before a list such as &quot;a partition and 2 crashes&quot;</extracomment>
         <translation>逐步看 Raft：%1</translation>
-    </message>
-    <message>
-        <source>A voter becomes a learner, and no longer counts</source>
-        <translation>投票成员变为学习者，不再计入多数派</translation>
-    </message>
-    <message>
-        <source>A change of members can be undone until it is committed</source>
-        <translation>成员变更在提交之前可能被撤销</translation>
-    </message>
-    <message>
-        <source>Joint consensus needs both majorities</source>
-        <translation>联合共识需要两个多数派</translation>
     </message>
     <message>
         <source>Its disk has kept term %1.</source>
@@ -32326,6 +32086,34 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Enough servers hold the change, but its entry is from an earlier term.</source>
         <translation>足够多的服务器持有这项变更，但它的条目来自更早的任期。</translation>
+    </message>
+    <message>
+        <source>a lost message</source>
+        <translation>一条丢失的消息</translation>
+    </message>
+    <message>
+        <source> lost messages</source>
+        <translation> 条丢失的消息</translation>
+    </message>
+    <message>
+        <source>a read</source>
+        <translation>一次读取</translation>
+    </message>
+    <message>
+        <source> reads</source>
+        <translation> 次读取</translation>
+    </message>
+    <message>
+        <source>a lost command</source>
+        <translation>一条丢失的命令</translation>
+    </message>
+    <message>
+        <source>a new election</source>
+        <translation>一次新的选举</translation>
+    </message>
+    <message>
+        <source>a catch-up</source>
+        <translation>一次追赶</translation>
     </message>
 </context>
 </TS>

@@ -6,7 +6,7 @@
 
 namespace raft {
 
-/// What a story is about, as a heading, given what was done in its run. Empty if nothing in it stands out.
+/// A heading that names what was done in a story's run. Empty if that was nothing but writes.
 Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions);
 
 } // namespace raft

@@ -227,7 +227,7 @@ TEST_F(EditingSteps, TheTitleBoxProposesTheTitleOfTheExport) {
     openSteps(ExportPurpose::slides);
     // The election is still to come in the window.
     EXPECT_EQ(dialog_->findChild<QLineEdit*>("exportTitle")->placeholderText().toStdString(),
-              "A new election after a crash");
+              "Raft, step by step: a crash and a new election");
 }
 
 TEST_F(EditingSteps, StepsAfterTheMomentOfPausingCanBeEditedToo) {

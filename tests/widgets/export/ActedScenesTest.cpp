@@ -118,7 +118,6 @@ TEST_F(ActedScenes, AClipBeginsWithItsOwnCommand) {
 
 TEST_F(ActedScenes, BlockedAnswersAreToldAndSeenToGetLost) {
     actDeafLeader();
-    EXPECT_EQ(source_->title(), "A leader that hears no answers cannot commit");
     const scene::FigureArrow arrow = arrowsOfStep("their answers do not reach S3").front();
     EXPECT_TRUE(arrow.isLost && arrow.message.message->isReply());
 }
@@ -138,7 +137,6 @@ TEST_F(ActedScenes, AMessageThatArrivesAfterAllIsNotCrossedOut) {
 
 TEST_F(ActedScenes, AVoteThatSurvivesACrashIsTold) {
     actRestartedVoter();
-    EXPECT_EQ(source_->title(), "A vote survives a crash");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
         EXPECT_TRUE(has(told, "S2 gives S1 no vote, because it has voted for S3")) << raft::listOf(told, "\n");
 }
@@ -353,14 +351,13 @@ TEST_F(ActedScenes, EntriesAreNotSeenToGoToAStoppedServerAgainAndAgain) {
     }
 }
 
-TEST_F(ActedScenes, ARefusedCommandIsDrawnInRowsAndIsTheSubject) {
+TEST_F(ActedScenes, ARefusedCommandIsDrawnInRows) {
     const auto toFollower = [](int time) {
         return R"({"do": "submit", "server": 1, "command": "seat=12", "at": )" + std::to_string(time) + "}";
     };
     act(toFollower(300) + ", " + write(320, "seat=12") + R"(, {"at": 500, "do": "stop", "server": 3}, )" +
             toFollower(510),
         80);
-    EXPECT_EQ(source_->title(), "Only the leader takes commands");
     EXPECT_TRUE(has(texts(), "It does not know that S3 is down.")) << raft::listOf(texts(), "\n");
     const Texts written = wordsOfFigure();
     EXPECT_EQ(std::ranges::count_if(written, [](const std::string& each) { return each.ends_with(" ask S3"); }), 2);
@@ -412,7 +409,6 @@ TEST_F(ActedScenes, ARestartedServerIsSaidToLearnItsCommitsAgain) {
             R"(, {"at": 800, )" + read,
         95);
     EXPECT_TRUE(has(texts(), "applies stock=40 and price=9 again")) << raft::listOf(texts(), "\n");
-    EXPECT_EQ(source_->title(), "A restarted server must learn again what is committed");
     const scene::VideoScript video = gif();
     const scene::SheetLook look = source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
     for (const auto& [words, isWrong] : {std::pair("has no value", true), std::pair("reads price=9", false)}) {
@@ -459,7 +455,6 @@ TEST_F(ActedScenes, ALeaderThatRestartsAtOnceIsSaidToBeAFollower) {
     act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 3}, {"at": 420, "do": "restart", "server": 3})",
         80);
     EXPECT_TRUE(has(texts(), "comes back as a follower")) << raft::listOf(texts(), "\n");
-    EXPECT_EQ(source_->title(), "A leader that restarts is only a follower");
 }
 
 TEST_F(ActedScenes, AFollowerThatAnswersWithAnOldValueIsSaidToHearOfTheCommit) {

@@ -62,7 +62,6 @@ TEST_F(ElectionScenes, ACutOffLeaderStepsDownAndReturnsInStepsOfItsOwn) {
            {"event": 70, "time": 720425, "do": "partition", "groups": [[3]]},
            {"event": 144, "time": 1516635, "do": "healAll"})",
         184, 3, R"({"preVote": true, "checkQuorum": true})");
-    EXPECT_TRUE(source_->title().starts_with("CheckQuorum")) << source_->title();
     EXPECT_EQ(stepWith("steps down").text,
               "With CheckQuorum, S3 steps down: it has not heard from a majority for too long.");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
@@ -91,7 +90,6 @@ TEST_F(ElectionScenes, AJointConfigurationCountsBothMajoritiesAfterARestart) {
            {"event": 134, "time": 890410, "do": "restart", "server": 1})",
         154, 5);
     EXPECT_TRUE(has(texts(), "both majorities again."));
-    EXPECT_EQ(source_->title(), "Joint consensus needs both majorities");
 }
 
 TEST_F(ElectionScenes, AVideoShowsTheRefusalThatItTellsOf) {
@@ -100,13 +98,6 @@ TEST_F(ElectionScenes, AVideoShowsTheRefusalThatItTellsOf) {
            {"event": 202, "time": 1157035, "do": "healAll"})",
         244, 5, R"({"preVote": true})");
     EXPECT_FALSE(gif().hidden.contains({stepWith("gives S1 no vote").moment.events - 1, 1}));
-}
-
-TEST_F(ElectionScenes, AMovingPartitionGivesEachCommitItsMajority) {
-    act(R"({"at": 300, "do": "partition", "groups": [[1]]}, )" + write(310, "x=1") +
-            R"(, {"at": 380, "do": "healAll"}, {"do": "partition", "groups": [[2]]}, )" + write(390, "y=2"),
-        50);
-    EXPECT_EQ(source_->title(), "Each commit can have a different majority");
 }
 
 TEST_F(ElectionScenes, ANarrowFigureNamesALearner) {
@@ -177,17 +168,6 @@ TEST_F(ElectionScenes, ARefusedPreVoteSaysThatTheTermStays) {
     EXPECT_FALSE(has(texts(), "Nothing that was committed is lost")) << "its only new leader comes from a handover";
 }
 
-TEST_F(ElectionScenes, TwoRedirectsMatterMoreThanTheHandoverBetweenThem) {
-    act(R"({"event": 16, "time": 294946, "do": "submit", "server": 1, "command": "set door open"},
-           {"event": 24, "time": 360465, "do": "submit", "server": "leader", "command": "set door open"},
-           {"event": 43, "time": 464286, "do": "setOptions", "leadershipTransfer": true},
-           {"event": 44, "time": 464286, "do": "transfer", "to": 1},
-           {"event": 85, "time": 844675, "do": "submit", "server": 3, "command": "set door shut"},
-           {"event": 94, "time": 913547, "do": "submit", "server": "leader", "command": "set door shut"})",
-        116, 3);
-    EXPECT_EQ(source_->title(), "Only the leader takes commands");
-}
-
 TEST_F(ElectionScenes, AWordAboutVotesBringsNoOldVotesIntoAStory) {
     settings_.endsOnOutcome = true;
     act(R"({"at": 300, "do": "stop", "server": 1}, {"do": "bookmark", "caption": "Its vote is gone."}, )" +
@@ -210,7 +190,6 @@ TEST_F(ElectionScenes, AnExportGoesOnToNoElectionAfterTheLastActionsCommit) {
            {"event": 82, "time": 512356, "do": "heal", "from": 1, "to": 3})",
         93, 5);
     EXPECT_FALSE(has(texts(), "term 2")) << raft::listOf(texts(), "\n");
-    EXPECT_EQ(source_->title(), "No commit without a majority");
 }
 
 TEST_F(ElectionScenes, ANewLeadersSearchCountsAndShowsItsRefusals) {
@@ -220,7 +199,6 @@ TEST_F(ElectionScenes, ANewLeadersSearchCountsAndShowsItsRefusals) {
            {"event": 65, "time": 734491, "do": "stop", "server": 3},
            {"event": 69, "time": 784595, "do": "restart", "server": 1})",
         96, 3);
-    EXPECT_EQ(source_->title(), "A leader goes back until a follower's log matches");
     EXPECT_TRUE(has(texts(), "It had guessed index 3, and tries 1 after two refusals."));
     const auto isRefused = [](const raft::Cluster& then) {
         return std::ranges::any_of(then.inFlight(),
@@ -261,7 +239,6 @@ TEST_F(ElectionScenes, AChangeThatTheNewLeaderUndoesHasNoNoteAboutItsIndex) {
            {"event": 122, "time": 669511, "do": "submit", "server": "leader", "command": "set cfg v2"},
            {"event": 156, "time": 763651, "do": "healAll"})",
         185, 5);
-    EXPECT_EQ(source_->title(), "A change of members can be undone until it is committed");
     EXPECT_FALSE(has(wordsOfFigure(), "Entry 2:"));
     EXPECT_TRUE(has(texts(), "A client sends cfg=v2 to S5"));
 }
@@ -417,7 +394,6 @@ TEST_F(ElectionScenes, ARunThatHasPreVoteFromTheStartNamesIt) {
            {"event": 72, "time": 829364, "do": "submit", "server": "leader", "command": "set x 1"},
            {"event": 128, "time": 1395183, "do": "healAll"})",
         166, 3, R"({"preVote": true, "checkQuorum": true})");
-    EXPECT_EQ(source_->title(), "With PreVote, a server that returns does not disturb the leader");
     EXPECT_TRUE(has(texts(StepsFor::figure), "S1 asks in a pre-vote whether it could win"));
 }
 
@@ -486,7 +462,6 @@ TEST_F(ElectionScenes, TheVoteOfACrashedServerCountsButIsNoMajority) {
            {"event": 31, "time": 589026, "do": "submit", "server": "leader", "command": "set x 1"},
            {"event": 50, "time": 870332, "do": "restart", "server": 3})",
         72);
-    EXPECT_EQ(source_->title(), "A vote counts even after its server has crashed");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
         EXPECT_FALSE(has(told, "A majority is left")) << raft::listOf(told, "\n");
         EXPECT_TRUE(has(told, "with the vote of S1. A vote counts even if")) << raft::listOf(told, "\n");

@@ -126,7 +126,6 @@ TEST_F(StepsOfExports, ARunThatTurnsPreVoteOnSaysSoAndDrawsTheRefusal) {
         {"do": "timeout", "server": 3}, {"at": 100, "do": "stop", "server": 1}, {"at": 200, "do": "restart", "server": 1},
         {"at": 300, "do": "setOptions", "preVote": true}, {"at": 400, "do": "timeout", "server": 2}], "ends": {"main": 70}})")
              .value());
-    EXPECT_EQ(source_->title(), "First without PreVote, then with it");
     EXPECT_TRUE(has(texts(), "PreVote is turned on"));
     EXPECT_TRUE(arrowsOfStep("no vote").front().message.message->isDenial());
 }
@@ -147,7 +146,6 @@ TEST_F(StepsOfExports, ACutLinkThatCausesManyElectionsIsToldUntilItHeals) {
                     {"at": 1200, "do": "submit", "server": "leader", "command": "set y 5"},
                     {"at": 2000, "do": "heal", "from": 1, "to": 3}], "ends": {"main": 240}})")
              .value());
-    EXPECT_EQ(source_->title(), "One cut link causes election after election");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
         EXPECT_TRUE(has(told, "is healed")) << raft::listOf(told, "\n");
 }

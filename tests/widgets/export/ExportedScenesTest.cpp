@@ -65,7 +65,6 @@ TEST_F(StepsOfExports, APowerCutShowsTheClusterDownBeforeItRestarts) {
              .value());
     EXPECT_LT(stepWith("S1, S2 and S3 crash.").moment.events, stepWith("S1, S2 and S3 restart.").moment.events);
     EXPECT_TRUE(has(texts(), "times out, and wins term 2")) << raft::listOf(texts(), "\n");
-    EXPECT_EQ(source_->title(), "What is committed survives a crash of all servers");
 }
 
 TEST_F(StepsOfExports, AFigureJoinsAnActionToItsOutcomeBeforeItDropsOne) {
@@ -78,7 +77,6 @@ TEST_F(StepsOfExports, AFigureJoinsAnActionToItsOutcomeBeforeItDropsOne) {
     EXPECT_LE(texts(StepsFor::figure).size(), 6U);
     for (const char* words : {"had not yet committed x=2", "earlier term", "x=2 and y=7 are committed", "S3 restarts"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << raft::listOf(texts(StepsFor::figure), "\n");
-    EXPECT_EQ(source_->title(), "A leader crashes before a command is committed");
 }
 
 TEST_F(StepsOfExports, ACrashThatLosesItsMessagesIsOneStep) {
@@ -169,7 +167,7 @@ TEST_F(StepsOfExports, TheTitleNamesWhatWasDoneAndNoElectionThatFailedByChance) 
                 {"do": "submit", "server": "leader", "command": "set x 1"}, {"at": 1600, "do": "healAll"}],
                 "ends": {"main": 500}})")
                  .value());
-        EXPECT_TRUE(source_->title().starts_with("Without a majority") || has(texts(), "is lost")) << source_->title();
+        EXPECT_TRUE(source_->title().starts_with("Raft, step by step: a partition and")) << source_->title();
     }
 }
 
@@ -618,16 +616,6 @@ TEST_F(StepsOfExports, AFigureThatOpensOnACrashSaysWhoHasLed) {
     EXPECT_TRUE(texts(StepsFor::figure).front().starts_with("S3 wins term 1. A client sends x=1 to S3. S3 crashes."));
 }
 
-TEST_F(StepsOfExports, ACrashOfAllServersIsInTheTitleInAnyOrder) {
-    open(raft::readScenario(
-             R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "actions": [
-        {"at": 342, "do": "submit", "server": "leader", "command": "set a 1"}, {"at": 494, "do": "stop", "server": 1},
-        {"do": "stop", "server": 3}, {"do": "stop", "server": 2}, {"at": 584, "do": "restart", "server": 1},
-        {"do": "restart", "server": 2}], "ends": {"main": 80}})")
-             .value());
-    EXPECT_EQ(source_->title(), "What is committed survives a crash of all servers");
-}
-
 TEST_F(StepsOfExports, ADiskThatForgetsACommittedEntryNamesItAndGivesTheTitle) {
     open(raft::readScenario(
              R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "actions": [
@@ -689,7 +677,6 @@ TEST_F(StepsOfExports, AFigureOfTwoChangesOfMembersShowsBoth) {
     for (const char* words : {"add S5", "as a learner", "S3 begins a joint", "S1, S2, S3, S4 and S5 are the voters",
                               "remove S3", "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << words;
-    EXPECT_EQ(source_->title(), "Changing the members of a Raft cluster");
 }
 
 } // namespace raftarium

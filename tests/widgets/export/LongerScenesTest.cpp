@@ -343,22 +343,12 @@ TEST_F(LongerScenes, ALeaderThatCrashesWithAnotherServerLeavesItsClientWaiting) 
     EXPECT_TRUE(has(texts(), "S3 and S4 crash. S3 had not yet committed x=1. The client gets no answer."));
 }
 
-TEST_F(LongerScenes, OneReadAmongFaultsIsNotTheSubject) {
-    act(R"({"at": 300, "do": "submit", "server": 3, "command": "set x 1"},
-           {"at": 350, "do": "submit", "server": 3, "command": "get x"},
-           {"at": 400, "do": "stop", "server": 3},
-           {"at": 900, "do": "submit", "server": "leader", "command": "set x 2"})",
-        110, 3);
-    EXPECT_EQ(source_->title(), "What is committed survives a leader's crash");
-}
-
 TEST_F(LongerScenes, AHealingIsNotInTimeIfATimeoutFollowsAtOnce) {
     act(R"({"at": 300, "do": "partition", "groups": [[3]]},
            {"at": 435, "do": "healAll"})",
         60, 3);
     EXPECT_FALSE(has(texts(), "in time"));
     EXPECT_TRUE(has(texts(), "its next heartbeat will come too late"));
-    EXPECT_EQ(source_->title(), "A higher term makes the leader step down");
 }
 
 TEST_F(LongerScenes, AnOldEntryOnAMajorityIsSaidToWaitEvenIfANewOneComesSoon) {
@@ -503,7 +493,6 @@ TEST_F(LongerScenes, ACommitShowsNoAnswerOfAServerThatHasCrashedSince) {
            {"event": 95, "time": 733150, "do": "restart", "server": 4})",
         150, 5);
     EXPECT_EQ(sendersIn(arrowsOfStep("seat=7 is committed")), std::set<raft::ServerId>{4});
-    EXPECT_EQ(source_->title(), "A copy counts even after its server is gone");
 }
 
 TEST_F(LongerScenes, ACommitShowsNoAnswerOfALearner) {
@@ -524,7 +513,6 @@ TEST_F(LongerScenes, ACommandThatWillBeCommittedIsNotShownOnlyAsLost) {
            {"event": 68, "time": 817328, "do": "submit", "server": "leader", "command": "set y 2"})",
         106, 3);
     EXPECT_TRUE(arrowsOfStep("A client sends y=2").empty());
-    EXPECT_EQ(source_->title(), "Each commit can have a different majority");
 }
 
 TEST_F(LongerScenes, ASnapshotIsShownWithoutTheRefusalThatItAnswers) {
@@ -560,7 +548,6 @@ TEST_F(LongerScenes, AVictoryDoesNotRepeatAFailedElectionThatWasTold) {
            {"event": 100, "time": 981325, "do": "submit", "server": "leader", "command": "set k 3"})",
         136, 3);
     EXPECT_FALSE(has(texts(), "without a winner")) << raft::listOf(texts(), "\n");
-    EXPECT_EQ(source_->title(), "One cut link deposes a healthy leader");
 }
 
 TEST_F(LongerScenes, AVoteThatHasSurvivedACrashIsToldEvenAfterItsElectionIsWon) {
@@ -573,7 +560,6 @@ TEST_F(LongerScenes, AVoteThatHasSurvivedACrashIsToldEvenAfterItsElectionIsWon) 
            {"event": 43, "time": 560080, "do": "restart", "server": 3},
            {"event": 45, "time": 575834, "do": "timeout", "server": 3})",
         54, 3);
-    EXPECT_EQ(source_->title(), "A vote survives a crash");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
         EXPECT_TRUE(has(told, "Its disk has kept that vote through the crash."));
         EXPECT_FALSE(has(told, "term 3")) << "its author has not seen that election";
@@ -605,16 +591,6 @@ TEST_F(LongerScenes, TheEndOfAJointPhaseIsToldIfAFaultComesBeforeItsCommit) {
            {"event": 107, "time": 892375, "do": "restart", "server": 1})",
         144, 3);
     EXPECT_TRUE(has(texts(), "From now on, only the new voters count."));
-}
-
-TEST_F(LongerScenes, ARetryAfterACrashIsTheSubject) {
-    act(R"({"event": 26, "time": 281381, "do": "submit", "server": "leader", "command": "set lock free"},
-           {"event": 64, "time": 396286, "do": "submit", "server": "leader", "command": "cas lock free me"},
-           {"event": 65, "time": 396286, "do": "stop", "server": 3},
-           {"event": 93, "time": 611422, "do": "submit", "server": "leader", "command": "cas lock free me"},
-           {"event": 160, "time": 922677, "do": "submit", "server": "leader", "command": "get lock"})",
-        248, 5);
-    EXPECT_EQ(source_->title(), "A retry can execute a command twice");
 }
 
 TEST_F(LongerScenes, ASlowDiskNamesItsLongestWriteAsALimit) {

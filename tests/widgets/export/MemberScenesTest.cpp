@@ -55,7 +55,6 @@ TEST_F(MemberScenes, AStalledChangeIsShownWhenItHasGotAsFarAsItCan) {
 
 TEST_F(MemberScenes, EachExportSaysWhyARemovalOfTheLeaderStalls) {
     actStalledRemovalOfLeader();
-    EXPECT_EQ(source_->title(), "Joint consensus needs both majorities");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
         EXPECT_TRUE(has(told, "only 1 of the new voters S1 and S2. The leader itself is not among them."))
             << raft::listOf(told, "\n");
@@ -63,7 +62,6 @@ TEST_F(MemberScenes, EachExportSaysWhyARemovalOfTheLeaderStalls) {
 
 TEST_F(MemberScenes, ThreeSidesWithoutAMajorityElectNobodyUntilTwoJoin) {
     actThreeSides();
-    EXPECT_EQ(source_->title(), "No election without a majority");
     EXPECT_TRUE(has({stepWith("splits into").text}, "Now no side has a majority"));
     EXPECT_EQ(stepWith("joins").text,
               "The network changes, and joins S1, S2, S4 and S5 on one side. A majority can elect a leader again.");
@@ -89,9 +87,8 @@ TEST_F(MemberScenes, ALoneVoterIsAMajorityAndItsNewServerALearner) {
     }
 }
 
-TEST_F(MemberScenes, ARefusedChangeHasItsTitleAndIsNamedLikeAnyOther) {
+TEST_F(MemberScenes, ARefusedChangeIsNamedLikeAnyOther) {
     actTwoChangesAtOnce();
-    EXPECT_EQ(source_->title(), "Only one change of members at a time");
     EXPECT_TRUE(has({stepWith("refuses the change").text}, "asks to make S2 a learner"));
 }
 
@@ -107,7 +104,6 @@ TEST_F(MemberScenes, DroppingALaterStepKeepsTheMessagesOfAChange) {
 TEST_F(MemberScenes, ACommitBeforeAHealingKeepsItsPanel) {
     actThreeLeaders();
     EXPECT_TRUE(has(texts(StepsFor::figure), "it is committed. S1, S2 and S5 are a majority."));
-    EXPECT_EQ(source_->title(), "Several servers can act as leader, but only the newest commits");
 }
 
 TEST_F(MemberScenes, TwoLeadersAreSaidToStepDownOnlyWhenBothHave) {
@@ -123,19 +119,6 @@ TEST_F(MemberScenes, ARefusalAfterAHealingDoesNotTakeTheTitle) {
            {"event": 50, "time": 356081, "do": "stop", "server": 3}, {"event": 93, "time": 1020508, "do": "healAll"})",
         139, 5);
     EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a crash");
-}
-
-TEST_F(MemberScenes, ATitleDoesNotNameAStepThatIsUnticked) {
-    actTwoChangesAtOnce();
-    raft::StoryChoice choice;
-    choice.setTick(source_->timeline(), stepWith("refuses the change").moment, false);
-    open(raft::withStory(run_, choice));
-    EXPECT_EQ(source_->title(), "A voter becomes a learner, and no longer counts");
-}
-
-TEST_F(MemberScenes, AStallAtTheEndMattersMoreThanTheElectionBeforeIt) {
-    actLossOfZone();
-    EXPECT_EQ(source_->title(), "No commit without a majority");
 }
 
 TEST_F(MemberScenes, AClipDoesNotPlayAStepThatIsUnticked) {
@@ -158,7 +141,7 @@ TEST_F(MemberScenes, ARemovedServerIsNotSaidToGetHeartbeats) {
     EXPECT_TRUE(has({answer}, "does not campaign yet") && has({answer}, "no longer counts S1 as a member")) << answer;
 }
 
-TEST_F(MemberScenes, ALearnerThatGetsASnapshotLeavesItTheTitle) {
+TEST_F(MemberScenes, ATitleNamesASnapshotAndANewLearner) {
     act(write(477, "x=1") + R"(, {"at": 800, "do": "setOptions", "snapshots": {"everyEntries": 0}},
         {"do": "snapshot", "server": 3}, {"at": 915, "do": "setOptions", "jointConsensus": true},
         {"do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"})",

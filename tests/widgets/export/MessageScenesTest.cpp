@@ -69,7 +69,6 @@ TEST_F(MessageScenes, TheClockOfAVideoNeverRunsBackwards) {
 
 TEST_F(MessageScenes, LostAnswersAreSaidToHoldUpTheCommit) {
     actLossOfBothAnswers();
-    EXPECT_EQ(source_->title(), "A leader commits only when it hears from a majority");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
         EXPECT_TRUE(has(told, "The answers from S1 and S2 to S3 are dropped. A majority holds x=1, but S3 does not "
                               "know that, and cannot commit yet."))

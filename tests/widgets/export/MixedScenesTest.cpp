@@ -155,10 +155,9 @@ TEST_F(MixedScenes, ARemovedServerIsSaidToCampaignBeforeItDeposes) {
     EXPECT_TRUE(has(texts(), "S5 is shut down."));
 }
 
-TEST_F(MixedScenes, ATransferThatFailsIsNotTitledAsOneThatWorks) {
+TEST_F(MixedScenes, ATransferThatFailsIsToldAsSuch) {
     act(R"({"at": 300, "do": "pause", "server": 1}, {"at": 400, "do": "transfer", "to": 1})", 90, 3,
         R"({"leadershipTransfer": true})");
-    EXPECT_EQ(source_->title(), "When a transfer of leadership fails");
     EXPECT_TRUE(has(texts(), "S1 has not taken over within 150 ms, so"));
 }
 
@@ -240,13 +239,6 @@ TEST_F(MixedScenes, AChangeOfMembersSaysWhatAMajorityIsThen) {
     EXPECT_TRUE(has(texts(), "A majority is now 3 of 4."));
 }
 
-TEST_F(MixedScenes, AReadThatOnlyChecksTheOutcomeIsNotTheTitle) {
-    act(R"({"at": 300, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, )" + write(400, "x=1") +
-            R"(, {"at": 600, "do": "restart", "server": 1}, )" + write(800, "get x"),
-        90);
-    EXPECT_EQ(source_->title(), "No commit without a majority");
-}
-
 TEST_F(MixedScenes, ACandidateThatWinsItsTermIsNotSaidToBeHopeless) {
     act(R"({"at": 288, "do": "stop", "server": 1}, {"do": "stop", "server": 4}, {"at": 541, "do": "timeout", "server": 2},
            {"do": "restart", "server": 1}, {"do": "restart", "server": 4})",
@@ -261,7 +253,6 @@ TEST_F(MixedScenes, AMovedPartitionIsOneStepAndKeepsItsSidesTogether) {
         100, 5);
     EXPECT_FALSE(has(texts(), "The network heals."));
     EXPECT_EQ(source_->sidesTogether(), (std::vector<raft::ServerId>{2, 3, 1, 4, 5}));
-    EXPECT_EQ(source_->title(), "Raft, step by step: changing partitions");
 }
 
 TEST_F(MixedScenes, TheCommitOfAStuckCommandKeepsItsPicture) {

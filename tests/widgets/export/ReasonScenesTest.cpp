@@ -170,4 +170,13 @@ TEST_F(ReasonScenes, TheValuesOfFiveServersAreInRows) {
     EXPECT_TRUE(source_->look({960, 540}, {scene::Part::stage}).options.hasRows());
 }
 
+TEST_F(ReasonScenes, ATitleNamesNoOutcomeThatIsUnticked) {
+    act(R"({"at": 300, "do": "partition", "groups": [[3]]}, )" + write(310, "x=1") + ", " + write(900, "x=2"), 130);
+    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a lost command");
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), stepWith("is lost").moment, false);
+    open(raft::withStory(run_, choice));
+    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a new election");
+}
+
 } // namespace raftarium

@@ -38,9 +38,8 @@ TEST_F(RepairScenes, AVideoShowsEachTryOfASearchAndEachEntry) {
         EXPECT_FALSE(video.hidden.contains({sending, 1})) << sending;
 }
 
-TEST_F(RepairScenes, ASearchHasItsTitleAndItsIndexes) {
+TEST_F(RepairScenes, ASearchHasRowsAndItsIndexes) {
     actSearch();
-    EXPECT_EQ(source_->title(), "A leader goes back until a follower's log matches");
     EXPECT_TRUE(source_->look({960, 540}, {scene::Part::stage}).options.hasRows());
     EXPECT_TRUE(has(wordsOfFigure(), "nextIndex 3"));
 }
@@ -149,9 +148,8 @@ TEST_F(RepairScenes, RestartedServersShowNoVoteForTheirStoppedLeader) {
     EXPECT_FALSE(scene::factsOf(source_->maker().frame()).find(1)->showsVote());
 }
 
-TEST_F(RepairScenes, AnOverwriteOfAMajorityHasItsTitle) {
+TEST_F(RepairScenes, EquallyLongLogsAreComparedByTheirLastTerms) {
     actOverwriteOfMajority();
-    EXPECT_EQ(source_->title(), "An entry on a majority can still be overwritten");
     EXPECT_TRUE(has(texts(), "It lacks x=2. Its log ends in term 1, not 2.")) << "the logs are equally long";
 }
 

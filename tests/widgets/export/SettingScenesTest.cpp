@@ -24,7 +24,6 @@ TEST_F(SettingScenes, RareHeartbeatsAreToldAsTheCauseOfElections) {
            {"event": 78, "time": 1206790, "do": "setTiming", "heartbeat": 50},
            {"event": 104, "time": 1424157, "do": "submit", "server": "leader", "command": "set x 2"})",
         139);
-    EXPECT_EQ(source_->title(), "Heartbeats must come sooner than election timeouts");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
         EXPECT_TRUE(has(told, "every 400 ms") && has(told, "every 50 ms")) << raft::listOf(told, "\n");
         EXPECT_TRUE(has(told, "can time out between two heartbeats")) << raft::listOf(told, "\n");
