@@ -130,7 +130,10 @@ private:
 
     [[nodiscard]] bool tellOfServer() const {
         if (const auto* stop = action_.as<action::Stop>())
-            return sayOf(stop->server, isTampering(action_) ? kDiskForgets : kCrashes);
+            return sayOf(stop->server,
+                         isTampering(action_)
+                             ? QT_TRANSLATE_NOOP("text", "%1 crashes, and its disk forgets what it had last written.")
+                             : kCrashes);
         if (const auto* restart = action_.as<action::Restart>())
             return tellReturn(restart->server, kRestarts);
         if (const auto* pause = action_.as<action::Pause>())
@@ -349,7 +352,9 @@ private:
             ServerSet voters;
             for (const ServerId id : change->voters)
                 voters.insert(id);
-            return say({kNewVoters, {serverNames(voters, cluster_)}}, change->voters);
+            return say({QT_TRANSLATE_NOOP("text", "An operator asks to change the voters to %1."),
+                        {serverNames(voters, cluster_)}},
+                       change->voters);
         }
         return action_.is<action::LeaveJoint>() &&
                say(QT_TRANSLATE_NOOP("text", "An operator asks to end the joint configuration."));

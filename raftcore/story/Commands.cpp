@@ -217,7 +217,7 @@ void Commands::noteDeletions(const Telling& telling, Index from) {
     Text text(QT_TRANSLATE_NOOP("text", "%1 deletes %2, because the leader has another entry at that index."),
               {telling.name(), commandNames(news)});
     if (wasOnMajority && news.size() == 1 && telling.isSound)
-        addSentences(text, kHeldByMajority);
+        addSentences(text, QT_TRANSLATE_NOOP("text", "A majority held it, but it was not committed."));
     telling.tell(StoryKind::overwritten, std::move(text), {state.id}, std::move(news));
 }
 
@@ -525,7 +525,9 @@ static Text roleOfAbsentCopies(const Telling& telling) {
     }
     if (absent.empty() || state.configuration.isMajority(reached))
         return {};
-    return {kAbsentCopyCounts, {telling.name(), serverNames(absent, telling.cluster)}};
+    return {QT_TRANSLATE_NOOP(
+                "text", "What %2 stored earlier still counts for the majority, although %1 no longer reaches %2."),
+            {telling.name(), serverNames(absent, telling.cluster)}};
 }
 
 /// Says which of two equal commands is meant, if only one is among those just committed.

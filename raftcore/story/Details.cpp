@@ -121,8 +121,9 @@ void Details::followVotes(const Telling& telling) {
         return;
     refusedIn_ = voter.currentTerm;
     rememberedIn_ = hasRestarted ? voter.currentTerm : rememberedIn_;
-    StoryStep& step = telling.tellOfHost(StoryKind::detail, kHasVoted,
-                                         {cluster.nameOf(telling.sender()), cluster.nameOf(voter.votedFor)});
+    StoryStep& step = telling.tellOfHost(
+        StoryKind::detail, QT_TRANSLATE_NOOP("text", "%1 gives %2 no vote, because it has voted for %3 in this term."),
+        {cluster.nameOf(telling.sender()), cluster.nameOf(voter.votedFor)});
     if (hasRestarted)
         addSentences(step.text, kRemembersVote);
 }
@@ -161,7 +162,9 @@ void Details::noteAction(const Telling& telling) {
         told_.erase(std::unique(told_.begin(), told_.end()), told_.end());
     }
     if (event.action->is<action::Restart>() && telling.state().persistent.log.baseIndex() > 0)
-        addSentences(step->text, textOf(kStartsFromSnapshot, telling));
+        addSentences(
+            step->text,
+            textOf(QT_TRANSLATE_NOOP("text", "%1 takes its state and the list of voters from its snapshot."), telling));
 }
 
 bool Details::tellArrival(const Telling& telling) {

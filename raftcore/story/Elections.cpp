@@ -439,7 +439,7 @@ void Elections::win(const Telling& telling, const Seen& before) {
     Text text = victoryText(telling.cluster, state.id, voters);
     if (telling.host->clock.speed() > kTrueSpeed && !prompted_.contains(state.id))
         addSentences(text, {attempts_ == 1 && first_ == state.id
-                                ? kFirstByClock
+                                ? QT_TRANSLATE_NOOP("text", "With its fast clock, %1 was the first to time out.")
                                 : QT_TRANSLATE_NOOP("text", "The fast clock of %1 has shortened its timeout."),
                             {telling.name()}});
     if (!before.ahead.empty() && !voters.empty())

@@ -208,11 +208,12 @@ void Followers::followReturn(const Telling& telling) {
     if (leader == 0 || telling.sender() != leader || state.leader != leader || !telling.isSound || isTold ||
         repairOf(state.id).isBehind || !endAlike(state.persistent.log, telling.cluster.server(leader).persistent.log))
         return;
-    telling.tellOfHost(StoryKind::caughtUp,
-                       term > before + 1
-                           ? kSkipsTerms
-                           : QT_TRANSLATE_NOOP("text", "%1 hears from the leader %2, and follows it in term %4."),
-                       {telling.cluster.nameOf(leader), number(before), number(term)});
+    telling.tellOfHost(
+        StoryKind::caughtUp,
+        term > before + 1
+            ? QT_TRANSLATE_NOOP("text", "%1 hears from the leader %2, and goes from term %3 straight to term %4.")
+            : QT_TRANSLATE_NOOP("text", "%1 hears from the leader %2, and follows it in term %4."),
+        {telling.cluster.nameOf(leader), number(before), number(term)});
 }
 
 /// `names` are those of the leader and the follower.

@@ -19,7 +19,8 @@ Members::Members(const Cluster& start) : searched_(start.committed().lastIndex()
 
 static constexpr const char* kChangeRefused = QT_TRANSLATE_NOOP("text", "%1 refuses the change.");
 static constexpr auto kChangeRefusals = std::to_array<std::pair<ChangeRefusal, const char*>>({
-    {ChangeRefusal::pending, kChangeIsPending},
+    {ChangeRefusal::pending,
+     QT_TRANSLATE_NOOP("text", "%1 refuses the change, because an earlier one is not finished.")},
     {ChangeRefusal::tooEarly,
      QT_TRANSLATE_NOOP("text", "%1 refuses the change, because it has not yet committed an entry of its own term.")},
     {ChangeRefusal::tooMany,
@@ -62,7 +63,7 @@ static void nameDifference(const Telling& telling, const Configuration& earlier)
     const ServerSet removed = before.without(wanted);
     const std::vector<std::string> names{serverNames(added, telling.cluster), serverNames(removed, telling.cluster)};
     if (added.size() == 1 && removed.size() == 1)
-        step->text = {kReplacesVoter, names};
+        step->text = {QT_TRANSLATE_NOOP("text", "An operator asks to replace the voter %2 with %1."), names};
     else if (removed.empty() && added.size() == 1 && !members.contains(*added.begin()))
         step->text = {kIsToJoin, {names.front()}};
     else if (!added.empty() && removed.empty())
@@ -70,7 +71,8 @@ static void nameDifference(const Telling& telling, const Configuration& earlier)
                              QT_TRANSLATE_NOOP("text", "An operator asks to make %1 voters."), {names.front()});
     else if (const auto& learners = telling.event.action->as<action::ChangeConfiguration>()->learners;
              added.empty() && removed.size() == 1 && std::count(learners.begin(), learners.end(), *removed.begin()) > 0)
-        step->text = {kIsToBeLearner, {names.back()}};
+        step->text = {QT_TRANSLATE_NOOP("text", "An operator asks to make %1 a learner, without a vote."),
+                      {names.back()}};
     else if (added.empty() && !removed.empty() &&
              std::none_of(learners.begin(), learners.end(), [&removed](ServerId id) { return removed.contains(id); }))
         step->text = {QT_TRANSLATE_NOOP("text", "An operator asks to remove %1."), {names.back()}};
@@ -78,7 +80,9 @@ static void nameDifference(const Telling& telling, const Configuration& earlier)
 
 static void tellFailedTransfer(const Telling& telling, const Because& because) {
     const auto waited = static_cast<Time>(because.values[1]);
-    telling.tellOfHost(StoryKind::detail, waited > 0 ? kTransferTimesOut : kGivesUpTransfer,
+    telling.tellOfHost(StoryKind::detail,
+                       waited > 0 ? kTransferTimesOut
+                                  : QT_TRANSLATE_NOOP("text", "%1 gives up the transfer, and goes on leading."),
                        {telling.cluster.nameOf(static_cast<ServerId>(because.values[0])), milliseconds(waited)});
 }
 
@@ -113,8 +117,10 @@ void Members::observe(const Telling& telling) {
         else if (because.reason == Reason::transferGivenUp)
             tellFailedTransfer(telling, because);
         else if (because.reason == Reason::configurationRolledBack && !std::exchange(isRollbackTold_, true))
-            telling.tellOfHost(StoryKind::configuration, kRollsBack,
-                               {serverNames(telling.state().configuration.voters, telling.cluster)});
+            telling.tellOfHost(
+                StoryKind::configuration,
+                QT_TRANSLATE_NOOP("text", "%1 deletes a change of members, and goes back to the voters %2."),
+                {serverNames(telling.state().configuration.voters, telling.cluster)});
     }
 }
 
@@ -205,7 +211,10 @@ void Members::tellAppended(const Telling& telling, const Configuration& next, co
     } else if (!learners.empty() && learners.without(wantedVoters(telling)).empty()) {
         text = counted(learners.size(), kFirstLearner, kFirstLearners, {serverNames(learners, cluster)});
     } else if (!learners.empty()) {
-        text = counted(learners.size(), kJoinsAsLearner, kJoinAsLearners, {serverNames(learners, cluster)});
+        text = counted(learners.size(),
+                       QT_TRANSLATE_NOOP("text", "%1 joins as a learner, which gets the log but has no vote."),
+                       QT_TRANSLATE_NOOP("text", "%1 join as learners, which get the log but have no vote."),
+                       {serverNames(learners, cluster)});
     } else {
         return;
     }

@@ -16,21 +16,13 @@ inline constexpr const char* kFirstLearner =
     QT_TRANSLATE_NOOP("text", "%1 first gets the log as a learner, without a vote.");
 inline constexpr const char* kFirstLearners =
     QT_TRANSLATE_NOOP("text", "%1 first get the log as learners, without a vote.");
-inline constexpr const char* kJoinsAsLearner =
-    QT_TRANSLATE_NOOP("text", "%1 joins as a learner, which gets the log but has no vote.");
-inline constexpr const char* kJoinAsLearners =
-    QT_TRANSLATE_NOOP("text", "%1 join as learners, which get the log but have no vote.");
 inline constexpr const char* kEndsJoint =
     QT_TRANSLATE_NOOP("text", "Both majorities have committed the joint configuration, so %1 appends the new one.");
 
 inline constexpr const char* kCountsAtOnce =
     QT_TRANSLATE_NOOP("text", "%1 uses the new voters %2 at once, so a majority is now %3 of %4.");
-inline constexpr const char* kRollsBack =
-    QT_TRANSLATE_NOOP("text", "%1 deletes a change of members, and goes back to the voters %2.");
 inline constexpr const char* kChangeCommitted =
     QT_TRANSLATE_NOOP("text", "The change is committed: %1 are the voters.");
-inline constexpr const char* kChangeIsPending =
-    QT_TRANSLATE_NOOP("text", "%1 refuses the change, because an earlier one is not finished.");
 inline constexpr const char* kChangeIsStuck = QT_TRANSLATE_NOOP("text", "%1 cannot commit the change.");
 inline constexpr const char* kMajorityIsNow = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2.");
 

@@ -27,8 +27,6 @@ inline constexpr const char* kTimerRunsOut = QT_TRANSLATE_NOOP("text", "The elec
 inline constexpr const char* kIsDropped = QT_TRANSLATE_NOOP("text", "%1 from %2 to %3 is dropped.");
 inline constexpr const char* kAnAnswer = QT_TRANSLATE_NOOP("text", "An answer");
 inline constexpr const char* kCutsOff = QT_TRANSLATE_NOOP("text", "The network splits, and cuts off %1.");
-inline constexpr const char* kGivesUpTransfer =
-    QT_TRANSLATE_NOOP("text", "%1 gives up the transfer, and goes on leading.");
 inline constexpr const char* kTransferTimesOut =
     QT_TRANSLATE_NOOP("text", "%2 has not taken over within %3 ms, so %1 gives up the transfer, and goes on leading.");
 inline constexpr const char* kNowCutsOff = QT_TRANSLATE_NOOP("text", "The network changes, and now cuts off %1.");
@@ -46,12 +44,7 @@ inline constexpr const char* kLearnersDoNotCount = QT_TRANSLATE_NOOP("text", "Th
 inline constexpr const char* kLinkIsCut = QT_TRANSLATE_NOOP("text", "The link between %1 and %2 is cut.");
 inline constexpr const char* kIsCutOneWay = QT_TRANSLATE_NOOP("text", "Messages from %1 no longer get to %2.");
 inline constexpr const char* kIsToJoin = QT_TRANSLATE_NOOP("text", "An operator asks to add %1.");
-inline constexpr const char* kNewVoters = QT_TRANSLATE_NOOP("text", "An operator asks to change the voters to %1.");
-inline constexpr const char* kReplacesVoter =
-    QT_TRANSLATE_NOOP("text", "An operator asks to replace the voter %2 with %1.");
 inline constexpr const char* kLosesDisk = QT_TRANSLATE_NOOP("text", "%1 loses all that was on its disk.");
-inline constexpr const char* kDiskForgets =
-    QT_TRANSLATE_NOOP("text", "%1 crashes, and its disk forgets what it had last written.");
 inline constexpr const char* kTransfers = QT_TRANSLATE_NOOP("text", "%1 begins to transfer its leadership to %2.");
 inline constexpr const char* kHearsNoLeader =
     QT_TRANSLATE_NOOP("text", "%1 hears from no leader, and asks for votes in term %2.");
@@ -61,8 +54,6 @@ inline constexpr const char* kReachesBothAgain = QT_TRANSLATE_NOOP("text", "%1 r
 inline constexpr const char* kKeepsBothMajorities = QT_TRANSLATE_NOOP("text", "%1 still reaches both majorities.");
 inline constexpr const char* kLacksNewMajority =
     QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the new voters %3.");
-inline constexpr const char* kLacksOldMajority =
-    QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the old voters %3.");
 inline constexpr const char* kCanStillElect =
     QT_TRANSLATE_NOOP("text", "A majority is left, and can still elect a leader.");
 inline constexpr const char* kHearsOfHigherTerm =
@@ -101,8 +92,6 @@ inline constexpr const char* kNoLongerHears =
     QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader, but reaches enough others for an election.");
 inline constexpr const char* kRedirects =
     QT_TRANSLATE_NOOP("text", "%1 does not lead, so it refuses, and sends the client to %2.");
-inline constexpr const char* kFirstByClock =
-    QT_TRANSLATE_NOOP("text", "With its fast clock, %1 was the first to time out.");
 inline constexpr const char* kTimersAligned =
     QT_TRANSLATE_NOOP("text", "The election timers are set to run out together.");
 inline constexpr const char* kWasCandidate =
@@ -120,12 +109,8 @@ inline constexpr const char* kRejoinsQuietly =
 inline constexpr const char* kRefusesWithoutLeader = QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses.");
 inline constexpr const char* kLearnsCommits =
     QT_TRANSLATE_NOOP("text", "%1 hears from %2 how much is committed, and applies %3 again.");
-inline constexpr const char* kStartsFromSnapshot =
-    QT_TRANSLATE_NOOP("text", "%1 takes its state and the list of voters from its snapshot.");
 inline constexpr const char* kLedBefore = QT_TRANSLATE_NOOP(
     "text", "%1 comes back as a follower. Its disk has kept term, vote and log, but not its role or its commit index.");
-inline constexpr const char* kIsStillInTerm =
-    QT_TRANSLATE_NOOP("text", "%1 is still in term %2, so %3 has no reason to step down.");
 inline constexpr const char* kHeldByFew = QT_TRANSLATE_NOOP("text", "%1 hold %2, which is too few for a commit.");
 inline constexpr const char* kWinsWithVote = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.");
 inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3.");
@@ -154,17 +139,11 @@ inline constexpr const char* kStillActAsLeaders =
 inline constexpr const char* kHearOfHigherTerm = QT_TRANSLATE_NOOP("text", "%1 hear of a higher term, and step down.");
 inline constexpr const char* kAsksThoughRemoved =
     QT_TRANSLATE_NOOP("text", "%1 does not know that it was removed, and asks for votes.");
-inline constexpr const char* kHasVoted =
-    QT_TRANSLATE_NOOP("text", "%1 gives %2 no vote, because it has voted for %3 in this term.");
 inline constexpr const char* kRemembersVote =
     QT_TRANSLATE_NOOP("text", "Its disk has kept that vote through the crash.");
 inline constexpr const char* kEndsInOlderTerm =
     QT_TRANSLATE_NOOP("text", "The last term matters more than the length, and its log ends in term %1, not %2.");
 inline constexpr const char* kHasOlderTerm = QT_TRANSLATE_NOOP("text", "Its log ends in term %1, not %2.");
-inline constexpr const char* kHeldByMajority =
-    QT_TRANSLATE_NOOP("text", "A majority held it, but it was not committed.");
-inline constexpr const char* kSkipsTerms =
-    QT_TRANSLATE_NOOP("text", "%1 hears from the leader %2, and goes from term %3 straight to term %4.");
 inline constexpr const char* kHasMissed = QT_TRANSLATE_NOOP("text", "%1 has missed %2.");
 inline constexpr const char* kNobodyLeads = QT_TRANSLATE_NOOP("text", "The heartbeats stop, and nobody leads.");
 inline constexpr const char* kOnlyAppends = QT_TRANSLATE_NOOP("text", "%1 appends it, but cannot commit it.");
@@ -195,12 +174,8 @@ inline constexpr const char* kOfEarlierTerm =
     QT_TRANSLATE_NOOP("text", "%1 of %2 hold %3, but it is from an earlier term.");
 inline constexpr const char* kWaitsForNewEntry = QT_TRANSLATE_NOOP(
     "text", "A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.");
-inline constexpr const char* kAbsentCopyCounts = QT_TRANSLATE_NOOP(
-    "text", "What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.");
 inline constexpr const char* kAbsentVoteCounts =
     QT_TRANSLATE_NOOP("text", "A vote counts even if its server has crashed since.");
-inline constexpr const char* kIsToBeLearner =
-    QT_TRANSLATE_NOOP("text", "An operator asks to make %1 a learner, without a vote.");
 inline constexpr const char* kReadMisses =
     QT_TRANSLATE_NOOP("text", "%1 was committed, but the read does not return it.");
 inline constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");

@@ -199,7 +199,8 @@ static Text termAtHealingText(const Cluster& cluster) {
     const ServerId ahead = furthestAhead(cluster, leader, MessageKind::appendEntries);
     for (const ServerId id : ahead == leader ? reachOf(cluster, leader, MessageKind::appendEntries) : ServerSet()) {
         if (cluster.server(id).role == Role::preCandidate)
-            return {kIsStillInTerm, {cluster.nameOf(id), number(termOf(id)), cluster.nameOf(leader)}};
+            return {QT_TRANSLATE_NOOP("text", "%1 is still in term %2, so %3 has no reason to step down."),
+                    {cluster.nameOf(id), number(termOf(id)), cluster.nameOf(leader)}};
     }
     if (ahead == leader)
         return {};

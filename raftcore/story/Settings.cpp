@@ -100,7 +100,7 @@ Text timingText(const action::SetTiming& change, const Cluster& cluster) {
                       {milliseconds(*change.heartbeat), millisecondsOf(cluster.timing().electionTimeout)}});
     if ((change.heartbeat || change.electionTimeout) && areHeartbeatsTooRare(cluster.timing()) &&
         cluster.timing().electionTimers == TimerMode::automatic)
-        addSentences(text, kHeartbeatsTooRare);
+        addSentences(text, QT_TRANSLATE_NOOP("text", "So a follower can time out between two heartbeats."));
     if (change.loss)
         addSentences(text, *change.loss > 0 ? QT_TRANSLATE_NOOP("text", "Some messages get lost from now on.")
                                             : QT_TRANSLATE_NOOP("text", "Fewer messages get lost from now on."));

@@ -8,9 +8,6 @@
 
 namespace raft::story {
 
-inline constexpr const char* kHeartbeatsTooRare =
-    QT_TRANSLATE_NOOP("text", "So a follower can time out between two heartbeats.");
-
 /// Whether a change does nothing but let manual timers run.
 bool startsTimers(const action::SetTiming& change);
 /// `cluster` has the change already. Empty if there are no words for it.

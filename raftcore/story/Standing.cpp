@@ -100,7 +100,8 @@ Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
     if (members.outgoing.empty())
         return share(kHearsOnly, members.voters);
     if (reached.intersection(members.voters).size() >= members.votesNeeded())
-        return share(kLacksOldMajority, members.outgoing);
+        return share(QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the old voters %3."),
+                     members.outgoing);
     Text text = share(kLacksNewMajority, members.voters);
     if (2 * reached.intersection(members.outgoing).size() <= members.outgoing.size())
         addSentences(text, QT_TRANSLATE_NOOP("text", "It lacks the old majority, too."));
