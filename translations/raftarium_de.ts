@@ -8756,8 +8756,8 @@ Szenario: %3
         <translation>%1 von %2 s</translation>
     </message>
     <message>
-        <source>Tick the steps to show. Double-click one to reword it.</source>
-        <translation>Hake die Schritte an, die gezeigt werden. Ein Doppelklick ändert den Text.</translation>
+        <source>Tick the steps to show, or double-click one to reword it. Both hold for every format.</source>
+        <translation>Hake die Schritte an, die erscheinen sollen, oder ändere einen mit Doppelklick. Beides gilt für jedes Format.</translation>
     </message>
     <message>
         <source>Steps</source>
@@ -29140,7 +29140,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hängt es an, kann es aber nicht committen.</translation>
     </message>
     <message>
-        <source>%1 of %2 hold %3, but it is from an earlier term.</source>
+        <source>Now %1 of %2 hold %3, but it is from an earlier term.</source>
         <translation>%1 der %2 haben %3, aber der Eintrag stammt aus einem früheren Term.</translation>
     </message>
     <message>
@@ -32146,6 +32146,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>a catch-up</source>
         <translation>ein Aufholen</translation>
+    </message>
+    <message>
+        <source>Unlike a crash, a pause keeps all, even the commit index.</source>
+        <translation>Anders als ein Absturz bewahrt eine Pause alles, auch den Commit-Index.</translation>
+    </message>
+    <message>
+        <source>The learner %1 never asks for votes, so it keeps its term.</source>
+        <translation>Der Learner %1 bittet nie um Stimmen und behält so seinen Term.</translation>
     </message>
 </context>
 </TS>

@@ -8741,8 +8741,8 @@ Scenario: %3
         <translation>第 %1 秒，共 %2 秒</translation>
     </message>
     <message>
-        <source>Tick the steps to show. Double-click one to reword it.</source>
-        <translation>勾选要显示的步骤。双击可改写文字。</translation>
+        <source>Tick the steps to show, or double-click one to reword it. Both hold for every format.</source>
+        <translation>勾选要显示的步骤，或双击改写。两者都适用于所有格式。</translation>
     </message>
     <message>
         <source>Steps</source>
@@ -29108,7 +29108,7 @@ Click to go to the event that wrote it.</source>
         <translation>%1 追加了它，但无法提交。</translation>
     </message>
     <message>
-        <source>%1 of %2 hold %3, but it is from an earlier term.</source>
+        <source>Now %1 of %2 hold %3, but it is from an earlier term.</source>
         <translation>%2中有 %1 个持有 %3，但它来自更早的任期。</translation>
     </message>
     <message>
@@ -32114,6 +32114,14 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>a catch-up</source>
         <translation>一次追赶</translation>
+    </message>
+    <message>
+        <source>Unlike a crash, a pause keeps all, even the commit index.</source>
+        <translation>与崩溃不同，暂停会保留一切，包括提交索引。</translation>
+    </message>
+    <message>
+        <source>The learner %1 never asks for votes, so it keeps its term.</source>
+        <translation>学习者 %1 从不请求投票，所以它的任期不变。</translation>
     </message>
 </context>
 </TS>

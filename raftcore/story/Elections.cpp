@@ -164,7 +164,9 @@ static void tellNoMajority(const Telling& telling, MessageKind request) {
             : kCannotWin,
         {telling.name(), number(telling.state().persistent.currentTerm)});
     addSentences(text, shortfallOf(telling.cluster, id, request));
-    addSentences(text, uncountedText(telling.state().configuration.learners, telling.cluster));
+    addSentences(
+        text, uncountedText(telling.state().configuration.learners.intersection(reachOf(telling.cluster, id, request)),
+                            telling.cluster));
     if (hasMissedChange(telling))
         addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 has missed the change of members."), {telling.name()}});
     if (request == MessageKind::requestVote && telling.cluster.timing().electionTimers == TimerMode::automatic)

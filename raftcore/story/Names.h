@@ -171,7 +171,7 @@ inline constexpr const char* kCannotCommit =
     //: %2 is a number, and %3 a number with its noun: "3 servers" or "3 voters"
     QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 it cannot commit.");
 inline constexpr const char* kOfEarlierTerm =
-    QT_TRANSLATE_NOOP("text", "%1 of %2 hold %3, but it is from an earlier term.");
+    QT_TRANSLATE_NOOP("text", "Now %1 of %2 hold %3, but it is from an earlier term.");
 inline constexpr const char* kWaitsForNewEntry = QT_TRANSLATE_NOOP(
     "text", "A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.");
 inline constexpr const char* kAbsentVoteCounts =

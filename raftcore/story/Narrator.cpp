@@ -247,6 +247,17 @@ static Text deafFollowerText(const Telling& telling) {
     return {kNoLongerHears, {cluster.nameOf(follower)}};
 }
 
+/// A server that is cut off is expected to ask for votes. Empty unless the leader has lost just one learner.
+static Text quietLearnerText(const Telling& telling) {
+    const Cluster& cluster = telling.cluster;
+    const Configuration& members = cluster.server(cluster.leader()).configuration;
+    const ServerSet lost = members.members().without(reachOf(cluster, cluster.leader(), MessageKind::appendEntries));
+    if ((telling.event.record.marks & mark::kCut) == 0 || lost.size() != 1 || !members.learners.contains(*lost.begin()))
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "The learner %1 never asks for votes, so it keeps its term."),
+            {serverNames(lost, cluster)}};
+}
+
 /// Whether the leader does not count this server as a member. Without a leader, all that run have to agree on that.
 static bool isOutsider(const Cluster& cluster, ServerId id) {
     bool isKnown = false;
@@ -424,6 +435,7 @@ void Narrator::observeAction(const Telling& telling) {
                                  QT_TRANSLATE_NOOP("text", "%1 are removed, and do not count."),
                                  {serverNames(removed, telling.cluster)}));
         addSentences(step->text, isHarmless ? deafFollowerText(telling) : Text());
+        addSentences(step->text, isHarmless ? quietLearnerText(telling) : Text());
         step->isMinor = false;
     } else if (changesLinks && !step->isMinor && step->text.source != kLosesDisk) {
         addSentences(step->text, lastingTroubleText(telling.cluster, now, isFault, isReplaceable_));

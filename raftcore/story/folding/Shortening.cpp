@@ -176,8 +176,9 @@ static std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
         // An action about no server in particular, such as healing, undoes the one before it.
         if (lastAction && step.kind != Kind::standing && (step.kind != Kind::action || step.servers.empty()))
             causes[i].insert(*lastAction);
-        // Once the first leader is gone, a commit needs the election of the one who makes it.
-        if (step.kind == Kind::committed && hasChangedLeader)
+        // Once the first leader is gone, a commit needs the election of the one who makes it, or who cannot.
+        const bool isStuckAtLeader = step.kind == Kind::stuck && step.servers.front() == leader;
+        if ((step.kind == Kind::committed || isStuckAtLeader) && hasChangedLeader)
             causes[i].insert(elected);
         if (const auto action = actionDuring(steps, i))
             causes[*action].insert(i);

@@ -179,4 +179,29 @@ TEST_F(ReasonScenes, ATitleNamesNoOutcomeThatIsUnticked) {
     EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a new election");
 }
 
+TEST_F(ReasonScenes, APauseBesideACrashIsSaidToKeepEverything) {
+    act(write(300, "x=1") + R"(, {"at": 450, "do": "pause", "server": 1}, {"at": 500, "do": "stop", "server": 2},
+           {"at": 550, "do": "resume", "server": 1})",
+        70);
+    expectEverywhere("Unlike a crash, a pause keeps all, even the commit index.");
+}
+
+TEST_F(ReasonScenes, ALearnerThatIsCutOffIsSaidToKeepItsTerm) {
+    act(R"({"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"},
+           {"at": 500, "do": "partition", "groups": [[4]]}, {"at": 600, "do": "partition", "groups": [[1], [4]]})",
+        130, 3, R"({"jointConsensus": true})");
+    expectEverywhere("The learner S4 never asks for votes, so it keeps its term.");
+    EXPECT_FALSE(has(texts(), "does not count")) << "S1 does not reach it anyway";
+}
+
+TEST_F(ReasonScenes, AGifKeepsTheElectionOfALeaderThatGetsStuck) {
+    act(R"({"event": 19, "time": 313696, "do": "partition", "groups": [[3]]},
+           {"event": 20, "time": 313696, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 41, "time": 526053, "do": "partition", "groups": [[1], [2], [3]]},
+           {"event": 42, "time": 526053, "do": "submit", "server": "leader", "command": "set x 2"},
+           {"event": 109, "time": 985789, "do": "healAll"})",
+        129);
+    EXPECT_TRUE(has(textsOfGif(), "S1 wins term 2")) << raft::listOf(textsOfGif(), "\n");
+}
+
 } // namespace raftarium

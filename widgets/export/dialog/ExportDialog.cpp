@@ -137,7 +137,8 @@ QLayout* ExportDialog::makeSide() {
 
 QWidget* ExportDialog::makeSteps() {
     auto* box = new QWidget;
-    QLabel* hint = makeParagraph("stepsHint", tr("Tick the steps to show. Double-click one to reword it."));
+    QLabel* hint = makeParagraph(
+        "stepsHint", tr("Tick the steps to show, or double-click one to reword it. Both hold for every format."));
     hint->setBuddy(steps_);
     steps_->setAccessibleName(tr("Steps"));
     steps_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);

@@ -607,9 +607,12 @@ private:
         for (std::size_t side = 0; side < facts_.sides.size(); ++side) {
             const auto [name, numbers] = sideWords(facts_, side, words);
             std::vector<raft::ServerId> named = facts_.sides[side].servers;
-            // A server that is down is no part of a majority.
+            // A learner or a server that is down is no part of a majority.
             if (facts_.sides[side].decides)
-                std::erase_if(named, [this](raft::ServerId id) { return facts_.find(id)->health != Health::running; });
+                std::erase_if(named, [this](raft::ServerId id) {
+                    return facts_.find(id)->health != Health::running ||
+                           facts_.find(id)->membership == Membership::learner;
+                });
             const std::string who = elided(canvas_.measure, namesOn(named, facts_), plain_,
                                            std::max(rows_.foot.width / 4, 7 * plain_.size));
             // Beside the names of a majority of the servers, "no majority" alone would look false.
