@@ -32148,7 +32148,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>ein Aufholen</translation>
     </message>
     <message>
-        <source>Unlike a crash, a pause keeps all, even the commit index.</source>
+        <source>Unlike a crash, a pause loses nothing, not even the commit index.</source>
         <translation>Anders als ein Absturz bewahrt eine Pause alles, auch den Commit-Index.</translation>
     </message>
     <message>

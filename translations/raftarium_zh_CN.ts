@@ -32116,7 +32116,7 @@ Click to go to the event that wrote it.</source>
         <translation>一次追赶</translation>
     </message>
     <message>
-        <source>Unlike a crash, a pause keeps all, even the commit index.</source>
+        <source>Unlike a crash, a pause loses nothing, not even the commit index.</source>
         <translation>与崩溃不同，暂停会保留一切，包括提交索引。</translation>
     </message>
     <message>

@@ -7,10 +7,11 @@
 
 namespace raft::story {
 
-/// What a restart says if the server has missed nothing. A short story can do without it.
-inline constexpr const char* kKeepsTerm = QT_TRANSLATE_NOOP("text", "Its disk has kept term %1.");
 inline constexpr const char* kKeepsHigherTerm =
     QT_TRANSLATE_NOOP("text", "Its disk has kept term %1, which is higher than the leader's.");
+/// What a restart says if the server has missed nothing, with an empty log and with entries. A short story can do
+/// without them.
+inline constexpr const char* kKeepsTerm = QT_TRANSLATE_NOOP("text", "Its disk has kept term %1.");
 inline constexpr const char* kKeptOnDisk =
     QT_TRANSLATE_NOOP("text", "Its disk has kept term, vote and log, but not its commit index.");
 

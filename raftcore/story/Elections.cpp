@@ -360,7 +360,7 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
             lack.arguments.push_back(number(candidate.persistent.currentTerm));
         addSentences(text, std::move(lack));
     }
-    // Its log looks empty.
+    // The voter's log looks empty if its snapshot has taken all entries.
     if (const Log& log = telling.cluster.server(*ahead.begin()).persistent.log; log.lastIndex() == log.baseIndex())
         addSentences(
             text, {QT_TRANSLATE_NOOP("text", "The snapshot of %1 counts as a log that ends at index %2, in term %3."),

@@ -80,9 +80,11 @@ void Followers::tellLastMessage(const Telling& telling) {
 static Text leftOutOfSnapshotText(const Telling& telling) {
     const ServerState& state = telling.state();
     const std::vector<IndexedEntry> open = commandsFrom(state.persistent.log, state.commitIndex + 1);
-    if (open.empty() || !telling.event.action)
+    const Index committed = telling.cluster.committed().lastIndex();
+    // Neither reason would hold for all of them if only some are committed.
+    if (open.empty() || !telling.event.action || (open.front().index <= committed && committed < open.back().index))
         return {};
-    return {open.front().index > telling.cluster.committed().lastIndex()
+    return {open.front().index > committed
                 ? QT_TRANSLATE_NOOP("text", "A snapshot holds only what is committed, so the log keeps %1.")
                 : QT_TRANSLATE_NOOP("text", "The log keeps %1, because %2 has not heard of that commit."),
             {commandNames(open), telling.name()}};

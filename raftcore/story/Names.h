@@ -70,8 +70,8 @@ inline constexpr const char* kInheritedEntries =
     QT_TRANSLATE_NOOP("text", "The entries come from the new leader %1, but keep their term %2.");
 inline constexpr const char* kNeedsOwnEntry =
     QT_TRANSLATE_NOOP("text", "%1 can commit it only together with an entry of its own term.");
-inline constexpr const char* kChangesSides = QT_TRANSLATE_NOOP("text", "%1 is back with the others.");
-inline constexpr const char* kChangeSides = QT_TRANSLATE_NOOP("text", "%1 are back with the others.");
+inline constexpr const char* kOneRejoins = QT_TRANSLATE_NOOP("text", "%1 is back with the others.");
+inline constexpr const char* kSeveralRejoin = QT_TRANSLATE_NOOP("text", "%1 are back with the others.");
 inline constexpr const char* kGoesDown = QT_TRANSLATE_NOOP("text", "%1 goes down.");
 inline constexpr const char* kHeartbeatsGoOn =
     QT_TRANSLATE_NOOP("text", "Its heartbeats still reach the others, so they begin no election.");

@@ -376,7 +376,7 @@ static Text changeOfSideText(const Sides& before, const Sides& after, const Clus
     if (before.size() != 2 || after.size() != 2 || !smallerOf(after).without(smallerOf(before)).empty())
         return {};
     const ServerSet moved = smallerOf(before).without(smallerOf(after));
-    return moved.empty() ? Text() : counted(moved.size(), kChangesSides, kChangeSides, {serverNames(moved, cluster)});
+    return moved.empty() ? Text() : counted(moved.size(), kOneRejoins, kSeveralRejoin, {serverNames(moved, cluster)});
 }
 
 void Narrator::observeAction(const Telling& telling) {
@@ -393,7 +393,8 @@ void Narrator::observeAction(const Telling& telling) {
         step->text = {kJoinsSides, {serverNames(joined, telling.cluster)}};
     else if (step->text.source == kCutsOff && wasDivided)
         step->text.source = kNowCutsOff;
-    if (telling.event.action->is<action::Partition>())
+    // The sides are those of an earlier moment if this action has changed no link.
+    if (telling.event.action->is<action::Partition>() && changedAt_ == telling.event.record.time)
         addSentences(step->text, changeOfSideText(sidesBefore_, sides_, telling.cluster));
     if (isFault || (marks & (mark::kStart | mark::kHeal)) != 0)
         elections_.forgetFailures();

@@ -230,8 +230,8 @@ Text shortestTextOf(const StoryStep& step) {
         if (tellsUncounted(each) || each.source == kBackInTime || each.source == kBackTooLate ||
             each.source == kIsStillCutOff || each.source == kFirstLearner || each.source == kFirstLearners ||
             each.source == kBeginsJointInShort || each.source == kHasNoAnswer || each.source == kHeldUnknown ||
-            each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm || each.source == kChangesSides ||
-            each.source == kChangeSides)
+            each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm || each.source == kOneRejoins ||
+            each.source == kSeveralRejoin)
             addSentences(text, each);
     }
     return text;

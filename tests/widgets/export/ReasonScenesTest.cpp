@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/widgets/export/ActedScenes.h"
+#include "widgets/export/Slideshow.h"
 
 // Scenes whose point is one fact that a picture shows, but does not explain.
 
@@ -183,7 +184,7 @@ TEST_F(ReasonScenes, APauseBesideACrashIsSaidToKeepEverything) {
     act(write(300, "x=1") + R"(, {"at": 450, "do": "pause", "server": 1}, {"at": 500, "do": "stop", "server": 2},
            {"at": 550, "do": "resume", "server": 1})",
         70);
-    expectEverywhere("Unlike a crash, a pause keeps all, even the commit index.");
+    expectEverywhere("Unlike a crash, a pause loses nothing, not even the commit index.");
 }
 
 TEST_F(ReasonScenes, ALearnerThatIsCutOffIsSaidToKeepItsTerm) {
@@ -202,6 +203,16 @@ TEST_F(ReasonScenes, AGifKeepsTheElectionOfALeaderThatGetsStuck) {
            {"event": 109, "time": 985789, "do": "healAll"})",
         129);
     EXPECT_TRUE(has(textsOfGif(), "S1 wins term 2")) << raft::listOf(textsOfGif(), "\n");
+}
+
+TEST_F(ReasonScenes, ASlideOfASearchShowsNextIndex) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(310, "x=1") + ", " + write(320, "x=2") +
+            R"(, {"at": 450, "do": "stop", "server": 3}, {"at": 460, "do": "restart", "server": 1})",
+        130);
+    Slideshow show(settings_, {960, 540});
+    ASSERT_TRUE(show.add(run_, false, always));
+    ASSERT_TRUE(has(texts(), "goes back entry by entry")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(show.slides().back().view.details.nextIndex);
 }
 
 } // namespace raftarium
