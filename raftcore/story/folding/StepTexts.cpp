@@ -164,6 +164,19 @@ static Text shortRefusalOf(const StoryStep& step) {
     return text;
 }
 
+/// Whether the first sentence of a step would miss its point.
+static bool needsItsAsides(const StoryStep& step) {
+    // A leader that has removed itself steps down with the commit.
+    return step.kind == Kind::lost || says(step.text, kCountsAtOnce) || says(step.text, kAppendsDuplicate) ||
+           says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) ||
+           step.text.source == kAsksThroughLog || step.text.source == kLosesQuorum ||
+           (step.text.source == kChangeCommitted && says(step.text, kIsNoVoter)) || step.text.source == kGoesOn ||
+           step.text.source == kGoesOnLong || says(step.text, kHeartbeatsGoOn) || says(step.text, kRemembersVote) ||
+           says(step.text, kChangeIsStuck) || says(step.text, kTermIsTaken) ||
+           (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration) ||
+           std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal);
+}
+
 Text shortestTextOf(const StoryStep& step) {
     if (step.text.source == kTimesOutAndDeposes)
         return shortestTextOf(forVideo(step));
@@ -173,14 +186,7 @@ Text shortestTextOf(const StoryStep& step) {
         addSentences(text, {kWaitsInShort, step.text.next.back().arguments});
         return text;
     }
-    // A leader that has removed itself steps down with the commit.
-    if (step.kind == Kind::lost || says(step.text, kCountsAtOnce) || says(step.text, kAppendsDuplicate) ||
-        says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) || text.source == kAsksThroughLog ||
-        text.source == kLosesQuorum || (text.source == kChangeCommitted && says(step.text, kIsNoVoter)) ||
-        text.source == kGoesOn || text.source == kGoesOnLong || says(step.text, kHeartbeatsGoOn) ||
-        says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) || says(step.text, kTermIsTaken) ||
-        (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration) ||
-        std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal))
+    if (needsItsAsides(step))
         return briefTextOf(step);
     if (tellsSendingAndCommit(step))
         return commitOf(step);
