@@ -31647,8 +31647,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Erst jetzt erhält %1 die Aufforderung zu übernehmen und bittet deshalb in Term %2 um Stimmen.</translation>
     </message>
     <message>
-        <source>After more terms without a winner, %1 wins term %2.</source>
-        <translation>Nach weiteren Terms ohne Gewinner gewinnt %1 Term %2.</translation>
+        <source>In the end, %1 wins term %2.</source>
+        <translation>Am Ende gewinnt %1 Term %2.</translation>
     </message>
     <message>
         <source>Failed elections have raised the term of %2 to %1.</source>
@@ -32104,8 +32104,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>angewendeter Wert</translation>
     </message>
     <message>
-        <source>%1 tells %2 that its log is empty.</source>
-        <translation>%1 meldet %2, dass sein Log leer ist.</translation>
+        <source>The log of %1 is still empty.</source>
+        <translation>Das Log von %1 ist noch leer.</translation>
     </message>
     <message>
         <source>The snapshot of %1 counts as a log that ends at index %2, in term %3.</source>

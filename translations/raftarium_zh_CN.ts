@@ -31615,8 +31615,8 @@ Click to go to the event that wrote it.</source>
         <translation>%1 直到现在才收到接任的要求，于是在任期 %2 请求投票。</translation>
     </message>
     <message>
-        <source>After more terms without a winner, %1 wins term %2.</source>
-        <translation>又有几个任期无人当选后，%1 赢得任期 %2。</translation>
+        <source>In the end, %1 wins term %2.</source>
+        <translation>最终，%1 赢得任期 %2。</translation>
     </message>
     <message>
         <source>Failed elections have raised the term of %2 to %1.</source>
@@ -32072,8 +32072,8 @@ Click to go to the event that wrote it.</source>
         <translation>已应用的值</translation>
     </message>
     <message>
-        <source>%1 tells %2 that its log is empty.</source>
-        <translation>%1 告诉 %2 自己的日志为空。</translation>
+        <source>The log of %1 is still empty.</source>
+        <translation>%1 的日志仍然为空。</translation>
     </message>
     <message>
         <source>The snapshot of %1 counts as a log that ends at index %2, in term %3.</source>

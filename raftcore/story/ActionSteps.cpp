@@ -113,7 +113,7 @@ private:
             addSentences(step.text, kKeptOnDisk);
         const auto isStopped = [](const Host& host) { return host.stopped; };
         if (step.commands.empty() && action_.is<action::Resume>() && cluster_.server(id).commitIndex > 0 &&
-            std::any_of(cluster_.hosts().begin(), cluster_.hosts().end(), isStopped))
+            knownLeader(cluster_) != 0 && std::any_of(cluster_.hosts().begin(), cluster_.hosts().end(), isStopped))
             addSentences(step.text, QT_TRANSLATE_NOOP(
                                         "text", "Unlike a crash, a pause loses nothing, not even the commit index."));
         if (telling_.isSound && action_.is<action::Restart>())

@@ -197,8 +197,7 @@ inline constexpr const char* kWinsAfterFailure =
 //: The last number is 2 or more
 inline constexpr const char* kWinsAfterFailures =
     QT_TRANSLATE_NOOP("text", "After %3 terms without a winner, %1 wins term %2.");
-inline constexpr const char* kWinsAfterMoreFailures =
-    QT_TRANSLATE_NOOP("text", "After more terms without a winner, %1 wins term %2.");
+inline constexpr const char* kWinsInTheEnd = QT_TRANSLATE_NOOP("text", "In the end, %1 wins term %2.");
 inline constexpr const char* kTimesOutAfterFailure =
     QT_TRANSLATE_NOOP("text", "After term %3 without a winner, %1 times out, and wins term %2.");
 inline constexpr const char* kTimesOutWithVote =

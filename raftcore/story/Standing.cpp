@@ -60,8 +60,7 @@ bool mayCommitNewEntries(const Cluster& cluster, ServerId leader) {
         return true;
     // The next configuration can have a majority within reach.
     const bool isChanging = !state.configuration.outgoing.empty() || state.nextConfiguration || state.pendingChange;
-    return isChanging &&
-           (state.pendingChange || state.configurationIndex <= state.commitIndex || mayCommitAnything(cluster, leader));
+    return isChanging && (state.configurationIndex <= state.commitIndex || mayCommitAnything(cluster, leader));
 }
 
 /// Such a server looks healthy, so it would seem to be cut off. Empty if no voter within reach has a full disk.

@@ -130,10 +130,9 @@ private:
     void addPicture(const raft::StoryStep& step) {
         // Before "The change is committed", a command would be taken for that change. It waits for the next picture.
         Missing later;
-        if (step.kind == Kind::configuration && &step != &story_.back() && use_ != StepsFor::video) {
-            const auto isArrival = [&step](const raft::StoryStep* each) {
-                return each->kind == Kind::command && step.commands.empty();
-            };
+        if (step.text.source == raft::story::kChangeCommitted && step.commands.empty() && &step != &story_.back() &&
+            use_ != StepsFor::video && std::ranges::count(missing_, Kind::action, &raft::StoryStep::kind) == 0) {
+            const auto isArrival = [](const raft::StoryStep* each) { return each->kind == Kind::command; };
             std::ranges::copy_if(missing_, std::back_inserter(later), isArrival);
             std::erase_if(missing_, isArrival);
         }

@@ -382,7 +382,7 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
         placeFailedElections(text, breaksTie || hasSinceLastLeader(StepRun(steps).first(i), Kind::noWinner));
         // The attempts of a candidate without a majority are not counted.
         if (text.source == kWinsAfterFailures && hasSinceLastLeader(StepRun(steps).first(i), Kind::noMajority))
-            text.source = kWinsAfterMoreFailures;
+            text.source = kWinsInTheEnd;
         else if ((text.source == kWinsAfterFailure || text.source == kTimesOutAfterFailure) &&
                  hasSinceLastLeader(StepRun(steps).first(i), Kind::noMajority))
             text.source = kWins;

@@ -214,7 +214,7 @@ Text shortestTextOf(const StoryStep& step) {
         const std::vector<Text> later = briefTextOf(step).next;
         const auto victory = std::find_if(later.begin(), later.end(), [](const Text& each) {
             return each.source == kWins || each.source == kWinsAfterSplit || each.source == kWinsAfterFailure ||
-                   each.source == kWinsAfterFailures || each.source == kWinsAfterMoreFailures;
+                   each.source == kWinsAfterFailures || each.source == kWinsInTheEnd;
         });
         return victory == later.end() ? text : *victory;
     }

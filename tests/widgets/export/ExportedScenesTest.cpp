@@ -590,7 +590,7 @@ TEST_F(StepsOfExports, ALeaderIsDeposedUnderATextThatNamesTheCandidate) {
                then.server(2).votesDenied.empty();
     };
     EXPECT_EQ(textsWhile(isJustDeposed), std::set<std::string>{"S3 hears of term 4 from S2, and steps down."});
-    EXPECT_TRUE(has(texts(), "After more terms without a winner, S1 wins term 6."));
+    EXPECT_TRUE(has(texts(), "In the end, S1 wins term 6."));
 }
 
 TEST_F(StepsOfExports, AnElectionThatIsUnderWayAtACommandIsToldFirst) {

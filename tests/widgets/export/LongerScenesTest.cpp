@@ -91,7 +91,7 @@ TEST_F(LongerScenes, TheRoutineOfJointConsensusGivesWayToOtherActions) {
 
 TEST_F(LongerScenes, ElectionsAreNotCountedIfEarlierOnesHaveFailedUncounted) {
     actPausedLastCopy();
-    EXPECT_TRUE(has(texts(), "After more terms without a winner, S2 wins")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "In the end, S2 wins")) << raft::listOf(texts(), "\n");
 }
 
 TEST_F(LongerScenes, ACatchUpAtTheEndSaysWhatHasSurvived) {

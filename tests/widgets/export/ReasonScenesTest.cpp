@@ -215,4 +215,23 @@ TEST_F(ReasonScenes, ASlideOfASearchShowsNextIndex) {
     EXPECT_TRUE(show.slides().back().view.details.nextIndex);
 }
 
+TEST_F(ReasonScenes, EntriesThatWaitForPausedServersStayInTheStills) {
+    act(R"({"at": 386, "do": "pause", "server": 1}, {"do": "pause", "server": 2}, )" + write(442, "x=1") +
+            R"(, {"at": 644, "do": "stop", "server": 3}, {"at": 646, "do": "resume", "server": 1},
+               {"do": "resume", "server": 2})",
+        70);
+    EXPECT_EQ(arrowsOfStep("S3 crashes").size(), 2U);
+    EXPECT_EQ(arrowsOfStep("runs again").size(), 2U);
+}
+
+TEST_F(ReasonScenes, AWriteBehindAStuckNewMemberIsStuckToo) {
+    act(R"({"at": 486, "do": "stop", "server": 2}, {"at": 567, "do": "stop", "server": 1},
+           {"at": 670, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "learners": [], "method": "joint"}, )" +
+            write(935, "x=2") + R"(, {"at": 1147, "do": "restart", "server": 1})",
+        125, 3, R"({"jointConsensus": true})");
+    expectEverywhere("and so cannot commit it.");
+    const std::string figure = raft::listOf(texts(StepsFor::figure), "\n");
+    EXPECT_LT(figure.find("sends x=2"), figure.find("S1 restarts")) << figure;
+}
+
 } // namespace raftarium

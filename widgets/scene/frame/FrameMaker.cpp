@@ -408,6 +408,22 @@ static bool arrivesLater(const raft::InFlight& flight, raft::EventIndex now, con
     return false;
 }
 
+/// Entries that a crashed leader has left waiting at a paused server would otherwise seem lost, and then come back.
+static void addWaitingEntries(const raft::Cluster& cluster, std::vector<FigureArrow>& arrows) {
+    const auto consider = [&](const raft::InFlight& flight) {
+        const raft::Host* sender = cluster.findHost(flight.message->from);
+        if (sender && sender->stopped && flight.message->kind() == raft::MessageKind::appendEntries &&
+            !isBeat(*flight.message))
+            arrows.push_back({flight, false});
+    };
+    for (const raft::Host& host : cluster.hosts())
+        std::for_each(host.inbox.begin(), host.inbox.end(), consider);
+    for (const raft::InFlight& flight : cluster.inFlight()) {
+        if (flight.arrived)
+            consider(flight);
+    }
+}
+
 void FrameMaker::addArrows(Frame& frame, Arrows which) const {
     std::vector<FigureArrow> wanted;
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
@@ -423,6 +439,8 @@ void FrameMaker::addArrows(Frame& frame, Arrows which) const {
     if (const raft::ServerId leader = events > 0 ? leaderActedOn(book_.at(events - 1).event) : 0;
         which == Arrows::ofLastEvent && frame.cluster.findHost(leader))
         addCopiesUnderWay(leader, frame.cluster.server(leader).persistent.log.lastIndex(), frame.cluster, wanted);
+    if (which == Arrows::ofLastEvent && events > 0 && timeline_.history().actionAt(events - 1))
+        addWaitingEntries(frame.cluster, wanted);
     // An author blocks messages only to set up what the caption describes.
     std::erase_if(wanted, [which](const FigureArrow& each) {
         return which == Arrows::withoutHeartbeats && each.isLost && each.message.fate != raft::LossReason::cut;

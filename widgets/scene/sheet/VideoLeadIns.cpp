@@ -83,7 +83,7 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
     const bool isEmpty = refusing.size() == 1 && then.server(*refusing.begin()).persistent.log.lastIndex() == 0;
     const std::string brief =
         words.say(raft::story::counted(refusing.size(),
-                                       isEmpty ? QT_TRANSLATE_NOOP("text", "%1 tells %2 that its log is empty.")
+                                       isEmpty ? QT_TRANSLATE_NOOP("text", "The log of %1 is still empty.")
                                                : QT_TRANSLATE_NOOP("text", "%2 repairs the log of %1."),
                                        QT_TRANSLATE_NOOP("text", "%2 repairs the logs of %1."), text.arguments));
     // A step that speaks of refusals has to show them.
