@@ -53,13 +53,6 @@ bool mayElect(const Cluster& cluster) {
         if (!host.isActive())
             return false;
         ServerSet voters = reachOf(cluster, host.id(), MessageKind::requestVote);
-        // A server that has missed a change of members gets no vote from those who have it.
-        for (const Host& other : cluster.hosts()) {
-            const ServerState& voter = other.server.state();
-            if (voter.configurationIndex > state.configurationIndex &&
-                isBehind(state.persistent.log, voter.persistent.log))
-                voters.erase(other.id());
-        }
         if (state.role == Role::candidate)
             voters = voters.united(state.votesGranted).united(answersUnderWay(cluster, host.id()));
         return state.configuration.isMajority(voters);

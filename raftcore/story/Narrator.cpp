@@ -340,6 +340,9 @@ static Text lastingTroubleText(const Cluster& cluster, Prospect prospect, bool i
         return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), reachesEnough)
                    ? kCanStillElect
                    : QT_TRANSLATE_NOOP("text", "No majority is left, but votes that were already given still count.");
+    // During a change, a server that still counts the old voters may only seem to have a majority.
+    if (prospect == Prospect::leaderLacksMajority && !cluster.server(cluster.leader()).configuration.outgoing.empty())
+        return prospectText(cluster, prospect, prospect);
     if (prospect == Prospect::leaderLacksMajority && explaining::mayElect(cluster) != wasReplaceable)
         return wasReplaceable ? kNoSideHasMajority : kCanElectAgain;
     const bool isStuck =
