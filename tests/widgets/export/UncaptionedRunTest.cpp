@@ -36,8 +36,8 @@ protected:
     Slideshow show_{{.title = "run-2"}, kSlide};
 };
 
-TEST_F(UncaptionedRun, IsTitledByItsSubjectUnlessItsFileHasATitleAsName) {
-    EXPECT_EQ(show_.slides().front().title, "A new election after a crash");
+TEST_F(UncaptionedRun, IsTitledByItsActionsUnlessItsFileHasATitleAsName) {
+    EXPECT_EQ(show_.slides().front().title, "Raft, step by step: a crash and a new election");
     Slideshow named({.title = "Week 3"}, kSlide);
     ASSERT_TRUE(named.add(crashOfLeader(), false, always));
     EXPECT_EQ(named.slides().front().title, "Week 3");
