@@ -232,7 +232,7 @@ void Details::tellRetry(const Telling& telling) {
         return;
     const ServerSet reached = reachOf(telling.cluster, retrier_.first, MessageKind::appendEntries);
     for (const InFlight& flight : telling.event.sent) {
-        if (reached.contains(flight.message->to) && commands == commandsIn(*flight.message))
+        if (commands == commandsIn(*flight.message) && reached.contains(flight.message->to))
             again.insert(flight.message->to);
     }
     if (!again.empty() && telling.event.record.kind == EventKind::heartbeat)
