@@ -164,6 +164,8 @@ void CommandField::keyPressEvent(QKeyEvent* event) {
 }
 
 void CommandField::submit(raft::ServerId server) {
+    // An open list would swallow the next click.
+    completer()->popup()->hide();
     const QString line = text().trimmed().isEmpty() ? placeholderText() : text().trimmed();
     const auto command = raft::Command::parse(line.toStdString());
     if (!command) {

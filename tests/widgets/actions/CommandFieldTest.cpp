@@ -61,6 +61,20 @@ TEST_F(CommandTest, ACommandGoesToTheLeaderAndItsAnswerIsShownWhenItComes) {
     EXPECT_EQ(answer(), QString()) << "nobody has asked for anything yet";
 }
 
+TEST_F(CommandTest, SendingACommandClosesTheListOfCompletions) {
+    electLeader();
+    submitAndWait("set x 1");
+    key(Qt::Key_Slash);
+    QTest::keyClicks(&field(), "get x");
+    QAbstractItemView* list = field().completer()->popup();
+    ASSERT_TRUE(tests::eventually([list] { return list->isVisible(); }));
+
+    QTest::keyClick(list, Qt::Key_Return);
+
+    EXPECT_EQ(cluster().requests().size(), 2U);
+    EXPECT_FALSE(list->isVisible()) << "it would swallow the next click";
+}
+
 TEST_F(CommandTest, ABadCommandIsExplainedAndNothingIsDone) {
     electLeader();
 
