@@ -169,6 +169,7 @@ Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
     std::vector<std::string> words = kindsOf(withoutShutdowns(actions, steps));
     if (words.empty())
         return {};
+    // "A handover and a new election" would name one thing twice.
     if (const char* outcome = outcomeOf(steps);
         outcome && words.size() == 1 && std::none_of(actions.begin(), actions.end(), isOf<action::Transfer>))
         words.push_back(asWords(outcome));

@@ -78,8 +78,7 @@ std::string proposedTitle(const std::string& fileName, const raft::Timeline& tim
         std::vector<raft::StoryStep> story = raft::storyOf(timeline, timeline.branch(), 0, events);
         // An export still shows what an action or a change of leader has left behind.
         std::erase_if(story, [&isUnticked](const raft::StoryStep& each) {
-            return isUnticked && each.isOutcome() && each.kind != raft::StoryKind::leader &&
-                   each.kind != raft::StoryKind::stepsDown && isUnticked(each.event);
+            return isUnticked && each.isOutcome() && each.kind != raft::StoryKind::leader && isUnticked(each.event);
         });
         if (const raft::Text title = raft::titleOf(std::move(story), actions); !title.empty())
             return words.say(title);
