@@ -32155,5 +32155,17 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The learner %1 never asks for votes, so it keeps its term.</source>
         <translation>Der Learner %1 bittet nie um Stimmen und behält so seinen Term.</translation>
     </message>
+    <message>
+        <source>%1 run again.</source>
+        <translation>%1 laufen wieder.</translation>
+    </message>
+    <message>
+        <source>%1 was never committed, and is now lost.</source>
+        <translation>%1 war nie committet und ist jetzt verloren.</translation>
+    </message>
+    <message>
+        <source>%1 comes back as a follower.</source>
+        <translation>%1 kommt als Follower zurück.</translation>
+    </message>
 </context>
 </TS>

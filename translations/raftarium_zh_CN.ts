@@ -32123,5 +32123,17 @@ Click to go to the event that wrote it.</source>
         <source>The learner %1 never asks for votes, so it keeps its term.</source>
         <translation>学习者 %1 从不请求投票，所以它的任期不变。</translation>
     </message>
+    <message>
+        <source>%1 run again.</source>
+        <translation>%1 都恢复运行。</translation>
+    </message>
+    <message>
+        <source>%1 was never committed, and is now lost.</source>
+        <translation>%1 从未提交，现在丢失了。</translation>
+    </message>
+    <message>
+        <source>%1 comes back as a follower.</source>
+        <translation>%1 以跟随者的身份回来。</translation>
+    </message>
 </context>
 </TS>

@@ -128,7 +128,7 @@ private:
             return true;
         addSentences(step.text, {leads(*cluster_.findHost(id))
                                      ? QT_TRANSLATE_NOOP("text", "%1 still believes that it leads term %2.")
-                                     : QT_TRANSLATE_NOOP("text", "Messages from a later term wait in its queue."),
+                                     : kLaterTermWaits,
                                  {nameOf(id), number(cluster_.server(id).persistent.currentTerm)}});
         return true;
     }
@@ -144,7 +144,7 @@ private:
         if (const auto* pause = action_.as<action::Pause>())
             return sayOf(pause->server, kIsPaused);
         if (const auto* resume = action_.as<action::Resume>())
-            return tellReturn(resume->server, QT_TRANSLATE_NOOP("text", "%1 runs again."));
+            return tellReturn(resume->server, kRunsAgain);
         if (const auto* timeout = action_.as<action::Timeout>())
             return sayOf(timeout->server, kTimerRunsOut);
         if (action_.is<action::Heartbeat>() && telling_.host)

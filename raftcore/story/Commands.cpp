@@ -613,13 +613,13 @@ void Commands::tellLost(const Telling& telling, const std::vector<Key>& keys, bo
             ? counted(lost.size(),
                       QT_TRANSLATE_NOOP("text", "%1 is lost: a different entry is committed in its place."),
                       QT_TRANSLATE_NOOP("text", "%1 are lost: different entries are committed in their places."), names)
-            : counted(lost.size(), QT_TRANSLATE_NOOP("text", "%1 is lost: no server holds it any more."),
+            : counted(lost.size(), kIsHeldNowhere,
                       QT_TRANSLATE_NOOP("text", "%1 are lost: no server holds them any more."), names);
     if (telling.isSound)
         addSentences(text, counted(lost.size(),
                                    wasOnMajority ? QT_TRANSLATE_NOOP(
                                                        "text", "It was never committed, although a majority held it.")
-                                                 : QT_TRANSLATE_NOOP("text", "It was never committed."),
+                                                 : kWasNeverCommitted,
                                    QT_TRANSLATE_NOOP("text", "They were never committed."), {}));
     telling.tell(StoryKind::lost, std::move(text), serversWith(0, holders), std::move(lost));
 }

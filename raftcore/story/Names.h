@@ -19,6 +19,11 @@ inline constexpr const char* kBeginsPreVote =
     QT_TRANSLATE_NOOP("text", "%1 asks the others whether it could win an election.");
 inline constexpr const char* kCrashes = QT_TRANSLATE_NOOP("text", "%1 crashes.");
 inline constexpr const char* kRestarts = QT_TRANSLATE_NOOP("text", "%1 restarts.");
+inline constexpr const char* kRunsAgain = QT_TRANSLATE_NOOP("text", "%1 runs again.");
+inline constexpr const char* kLaterTermWaits =
+    QT_TRANSLATE_NOOP("text", "Messages from a later term wait in its queue.");
+inline constexpr const char* kIsHeldNowhere = QT_TRANSLATE_NOOP("text", "%1 is lost: no server holds it any more.");
+inline constexpr const char* kWasNeverCommitted = QT_TRANSLATE_NOOP("text", "It was never committed.");
 inline constexpr const char* kKeepsMajority = QT_TRANSLATE_NOOP("text", "%1 still reaches a majority: %2 of %3.");
 inline constexpr const char* kLacks = QT_TRANSLATE_NOOP("text", "%1 lacks %2.");
 inline constexpr const char* kHasDeleted = QT_TRANSLATE_NOOP("text", "%1 has deleted %2 because of a conflict.");
@@ -111,6 +116,7 @@ inline constexpr const char* kLearnsCommits =
     QT_TRANSLATE_NOOP("text", "%1 hears from %2 how much is committed, and applies %3 again.");
 inline constexpr const char* kLedBefore = QT_TRANSLATE_NOOP(
     "text", "%1 comes back as a follower. Its disk has kept term, vote and log, but not its role or its commit index.");
+inline constexpr const char* kIsFollowerNow = QT_TRANSLATE_NOOP("text", "%1 comes back as a follower.");
 inline constexpr const char* kHeldByFew = QT_TRANSLATE_NOOP("text", "%1 hold %2, which is too few for a commit.");
 inline constexpr const char* kWinsWithVote = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.");
 inline constexpr const char* kWinsWithVotes = QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3.");

@@ -315,7 +315,7 @@ static Text stillCutOffText(const Telling& telling, Prospect now) {
 }
 
 /// Only the first of the elections without a majority is told, so this says where they have led.
-static Text raisedTermText(const Cluster& cluster, Term won) {
+static void addRaisedTerm(Text& text, const Cluster& cluster, Term won) {
     Term highest = 0;
     ServerSet raised;
     for (const Host& host : cluster.hosts()) {
@@ -325,10 +325,13 @@ static Text raisedTermText(const Cluster& cluster, Term won) {
             raised.insert(host.id());
     }
     if (won == 0 || highest <= won + 2)
-        return {};
-    return {raised.size() == 1 ? QT_TRANSLATE_NOOP("text", "Failed elections have raised the term of %2 to %1.")
-                               : QT_TRANSLATE_NOOP("text", "Failed elections have raised the term to %1."),
-            {number(highest), serverNames(raised, cluster)}};
+        return;
+    // One reason for the jump of a term is enough.
+    std::erase_if(text.next, [](const Text& each) { return each.source == kLaterTermWaits; });
+    addSentences(text,
+                 {raised.size() == 1 ? QT_TRANSLATE_NOOP("text", "Failed elections have raised the term of %2 to %1.")
+                                     : QT_TRANSLATE_NOOP("text", "Failed elections have raised the term to %1."),
+                  {number(highest), serverNames(raised, cluster)}});
 }
 
 /// What a fault or a restart means if the cluster stays in the trouble that it was in.
@@ -421,7 +424,7 @@ void Narrator::observeAction(const Telling& telling) {
                                   {telling.cluster.nameOf(stop->server)}});
     } else if (changesLinks && (now != prospect_ || isHarmless) && now != Prospect::unknown) {
         if (prospect_ == Prospect::electionImpossible && now == Prospect::electionPossible)
-            addSentences(step->text, raisedTermText(telling.cluster, elections_.lastWonTerm()));
+            addRaisedTerm(step->text, telling.cluster, elections_.lastWonTerm());
         // Joining sides takes no majority from a leader, so its lack of one is no news.
         const bool enablesElection = step->text.source == kJoinsSides && now == Prospect::leaderLacksMajority &&
                                      explaining::mayElect(telling.cluster);

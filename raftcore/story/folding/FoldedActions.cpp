@@ -109,9 +109,27 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned&
         const std::vector<Text>& asides = run.back().text.next;
         for (std::size_t i = 0; i < asides.size(); ++i) {
             if (!tellsWhatIsKept(asides[i]) && asides[i].source != kKeepsHigherTerm && asides[i].source != kLedBefore &&
-                asides[i].source != kTimerBeginsAgain && (i > 0 || run.back().commands.empty()))
+                asides[i].source != kIsFollowerNow && asides[i].source != kTimerBeginsAgain &&
+                (i > 0 || run.back().commands.empty()))
                 addSentences(all.text, asides[i]);
         }
+        addSentences(all.text, majorityBackBefore(run));
+        return all;
+    });
+}
+
+/// "S1 and S2 run again.", if nothing is said of either by itself.
+Steps withResumesAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+        const StoryStep& last = run.back();
+        return last.text.source == kRunsAgain && next.text.source == kRunsAgain && next.time == last.time &&
+               last.commands.empty() && !isPinned(last.event) &&
+               std::all_of(next.text.next.begin(), next.text.next.end(), tellsMajorityBack);
+    };
+    return mergedRuns(steps, continues, [&names](StepRun run) {
+        StoryStep all = unionOf(run, Kind::action);
+        all.text = {QT_TRANSLATE_NOOP("text", "%1 run again."), {serverNames(serversOf(all), names)}};
+        all.text.next = run.back().text.next;
         addSentences(all.text, majorityBackBefore(run));
         return all;
     });
@@ -242,8 +260,8 @@ Steps withActionsAsOne(const Steps& steps) {
 } // namespace
 
 Steps withActionsMerged(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
-    const Steps ofServers =
-        withLossesAsOne(withCrashesAsOne(withShutdownsAsOne(steps, names, isPinned), names, isPinned), names);
+    const Steps stopped = withCrashesAsOne(withShutdownsAsOne(steps, names, isPinned), names, isPinned);
+    const Steps ofServers = withLossesAsOne(withResumesAsOne(stopped, names, isPinned), names);
     return withActionsAsOne(
         withLossesOfCrash(withCutsAsOne(withMovedPartitions(ofServers, isPinned), names, isPinned)));
 }

@@ -187,6 +187,21 @@ Text differentGainsText(StepRun run) {
             {run[0].text.arguments[0], run[0].text.arguments[1], run[1].text.arguments[0], run[1].text.arguments[1]}};
 }
 
+/// A catch-up by which a command is lost. The conflict is the news then.
+Text replacementText(const Text& catchUp, const Text& loss) {
+    const auto deletion = std::find_if(catchUp.next.begin(), catchUp.next.end(),
+                                       [](const Text& each) { return each.source == kHasDeleted; });
+    Text text = firstSentenceOf(catchUp);
+    if (catchUp.source == kHasCaughtUp && deletion != catchUp.next.end())
+        text = {QT_TRANSLATE_NOOP("text", "The logs conflict, so %1 deletes %3 and takes %2 instead."),
+                {catchUp.arguments[0], catchUp.arguments[1], deletion->arguments.back()}};
+    const bool isPlain = loss.source == kIsHeldNowhere && says(loss, kWasNeverCommitted);
+    addSentences(text, isPlain
+                           ? Text(QT_TRANSLATE_NOOP("text", "%1 was never committed, and is now lost."), loss.arguments)
+                           : loss);
+    return text;
+}
+
 StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     ServerSet repaired;
     Steps parts;
@@ -218,8 +233,13 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
         addSentences(all.text, step.text);
     }
     for (const StoryStep& step : run) {
-        if (step.kind == Kind::caughtUp && repaired.size() == 1)
-            addSentences(all.text, all.text.empty() ? step.text : afterOtherSentences(step.text));
+        if (step.kind != Kind::caughtUp || repaired.size() != 1)
+            continue;
+        if (lost.size() == 1 && step.text.source == kHasCaughtUp && says(step.text, kHasDeleted)) {
+            addSentences(all.text, replacementText(step.text, lost.front().text));
+            return all;
+        }
+        addSentences(all.text, all.text.empty() ? step.text : afterOtherSentences(step.text));
     }
     if (repaired.size() > 1)
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
@@ -359,6 +379,14 @@ bool learnsCommitsLater(StepRun steps) {
            });
 }
 
+/// What the disk of a restarted server has kept would stand before the news.
+void leaveOutDisk(Text& text) {
+    if (tellsWhatIsKept(text.next.front()))
+        text.next.erase(text.next.begin());
+    else if (text.next.front().source == kLedBefore)
+        text.next.front().source = kIsFollowerNow;
+}
+
 /// Leaves out what an earlier step has said, and an aside that would stand before the news.
 Steps withShortTexts(Steps steps, const Cluster& end) {
     const bool hasRandomTimeouts = end.timing().electionTimeout.low < end.timing().electionTimeout.high;
@@ -369,9 +397,8 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
         const bool followsAction = i > 0 && steps[i - 1].kind == Kind::action && steps[i - 1].event == steps[i].event;
         if (followsAction && text.source == kBeginsJoint)
             text.source = kBeginsJointInShort;
-        if (text.next.size() > 1 && !learnsCommitsLater(StepRun(steps).subspan(i)) &&
-            tellsWhatIsKept(text.next.front()))
-            text.next.erase(text.next.begin());
+        if (text.next.size() > 1 && !learnsCommitsLater(StepRun(steps).subspan(i)))
+            leaveOutDisk(text);
         const auto isCounted = [&](const Text& each) {
             return each.source == kReachesOnly && i > 0 &&
                    std::count(steps[i - 1].text.next.begin(), steps[i - 1].text.next.end(),
@@ -439,16 +466,6 @@ Steps withoutDoubles(const Steps& steps) {
     return mergedRuns(steps, continues, [](StepRun run) { return run.back(); });
 }
 
-/// The first sentence of a catch-up. If a command is lost by it, the conflict is the news.
-Text replacementText(const Text& catchUp) {
-    const auto loss = std::find_if(catchUp.next.begin(), catchUp.next.end(),
-                                   [](const Text& each) { return each.source == kHasDeleted; });
-    if (catchUp.source != kHasCaughtUp || loss == catchUp.next.end())
-        return firstSentenceOf(catchUp);
-    return {QT_TRANSLATE_NOOP("text", "The logs conflict, so %1 deletes %3 and takes %2 instead."),
-            {catchUp.arguments[0], catchUp.arguments[1], loss->arguments.back()}};
-}
-
 Steps withOneStepPerEvent(const Steps& steps) {
     const auto continues = [](StepRun run, const StoryStep& next) { return next.event == run.back().event; };
     return mergedRuns(steps, continues, [](StepRun run) {
@@ -469,8 +486,7 @@ Steps withOneStepPerEvent(const Steps& steps) {
             all.text = run.front().text;
             addSentences(all.text, firstSentenceOf(run.back().text));
         } else if (run.size() == 2 && run.front().kind == Kind::lost && run.back().kind == Kind::caughtUp) {
-            all.text = replacementText(run.back().text);
-            addSentences(all.text, run.front().text);
+            all.text = replacementText(run.back().text, run.front().text);
         }
         return all;
     });

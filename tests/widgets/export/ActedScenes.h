@@ -19,6 +19,11 @@ protected:
         return R"({"do": "submit", "server": "leader", "at": )" + std::to_string(time) + R"(, "command": ")" + command +
                "\"}";
     }
+    /// Expects these words on a slide, in the figure and in the GIF.
+    void expectEverywhere(const std::string& words) {
+        for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+            EXPECT_TRUE(has(told, words)) << raft::listOf(told, "\n");
+    }
     void actDeafLeader() {
         act(R"({"at": 300, "do": "block", "message": "AppendEntriesReply", "to": 3}, )" + write(400, "x=1"), 70);
     }

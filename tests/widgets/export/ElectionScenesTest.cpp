@@ -215,7 +215,8 @@ TEST_F(ElectionScenes, AnEntryThatTheNewLeaderReplacesIsSaidToConflict) {
            {"event": 51, "time": 683076, "do": "restart", "server": 3},
            {"event": 84, "time": 1000943, "do": "submit", "server": "leader", "command": "set k new"})",
         111, 3);
-    EXPECT_TRUE(has(texts(), "The logs conflict, so S3 deletes k=old and takes k=new instead. k=old is lost"));
+    EXPECT_TRUE(
+        has(texts(), "The logs conflict, so S3 deletes k=old and takes k=new instead. k=old was never committed"));
 }
 
 TEST_F(ElectionScenes, ACommandThatWasRefusedIsSentAgainBeforeItsCommit) {

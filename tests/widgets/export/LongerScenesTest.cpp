@@ -101,9 +101,8 @@ TEST_F(LongerScenes, ACatchUpAtTheEndSaysWhatHasSurvived) {
               "term 1. Nothing that was committed is lost.");
 }
 
-TEST_F(LongerScenes, MessagesForAPausedServerAreSaidToWait) {
+TEST_F(LongerScenes, MessagesForAPausedServerAreSeenToWait) {
     actPausedLastCopy();
-    EXPECT_TRUE(has({stepWith("S2 runs again").text}, "Messages from a later term wait in its queue."));
     const scene::VideoScript video = gif();
     std::size_t waiting = 0;
     for (std::size_t frame = 0; frame < video.frames.size(); frame += 6) {

@@ -12,11 +12,6 @@ class ReasonScenes : public ActedScenes {
 protected:
     ReasonScenes() { settings_.endsOnOutcome = true; }
 
-    /// Expects these words on a slide, in the figure and in the GIF.
-    void expectEverywhere(const std::string& words) {
-        for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
-            EXPECT_TRUE(has(told, words)) << raft::listOf(told, "\n");
-    }
     void actChangeOfSide() {
         act(R"({"event": 22, "time": 246147, "do": "partition", "groups": [[2, 3]]},
                {"event": 23, "time": 246147, "do": "submit", "server": "leader", "command": "set x 1"},
@@ -221,7 +216,7 @@ TEST_F(ReasonScenes, EntriesThatWaitForPausedServersStayInTheStills) {
                {"do": "resume", "server": 2})",
         70);
     EXPECT_EQ(arrowsOfStep("S3 crashes").size(), 2U);
-    EXPECT_EQ(arrowsOfStep("runs again").size(), 2U);
+    EXPECT_EQ(arrowsOfStep("S1 and S2 run again").size(), 2U);
 }
 
 TEST_F(ReasonScenes, AWriteBehindAStuckNewMemberIsStuckToo) {
