@@ -205,6 +205,16 @@ static void addEarlierTimeouts(const raft::Cluster& cluster, const raft::BranchH
     }
 }
 
+/// The votes, or the denials, that belong to the same candidacy as `last`, and have not arrived yet.
+static void addAnswersUnderWay(const raft::Message& last, bool areDenials, const raft::Cluster& cluster,
+                               std::vector<FigureArrow>& arrows) {
+    for (const raft::InFlight& flight : cluster.inFlight()) {
+        const raft::Message& vote = *flight.message;
+        if (vote.kind() == last.kind() && vote.term == last.term && vote.to == last.to && vote.isDenial() == areDenials)
+            arrows.push_back(arrowUnderWay(flight, cluster));
+    }
+}
+
 /// An election that fails is explained by who has voted for whom. A single candidate also has all its denials.
 static void addEarlierVotes(const raft::Message& last, const raft::Cluster& cluster, const raft::BranchHistory& history,
                             EventBook& book, std::vector<FigureArrow>& arrows) {
@@ -221,11 +231,9 @@ static void addEarlierVotes(const raft::Message& last, const raft::Cluster& clus
             arrows.push_back({*reply});
     }
     // The candidate's count would seem to miss a vote that the picture shows as given.
-    for (const raft::InFlight& flight : cluster.inFlight()) {
-        const raft::Message& vote = *flight.message;
-        if (vote.kind() == last.kind() && vote.term == last.term && vote.to == last.to && !vote.isDenial())
-            arrows.push_back(arrowUnderWay(flight, cluster));
-    }
+    addAnswersUnderWay(last, false, cluster, arrows);
+    if (!hasRival)
+        addAnswersUnderWay(last, true, cluster, arrows);
 }
 
 /// The votes for a candidate that has crashed are told in one step. They take the place of its request.
@@ -390,6 +398,9 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     const raft::Message& deciding = *last.message->message;
     if (deciding.isReply() && (last.record.marks & raft::mark::kCommit) != 0)
         addCopiesUnderWay(deciding.to, cluster.server(deciding.to).commitIndex, cluster, arrows);
+    // The text of a victory names all that have refused.
+    if (deciding.isReply() && (last.record.marks & raft::mark::kLeader) != 0)
+        addAnswersUnderWay(deciding, true, cluster, arrows);
     if (deciding.isReply() && (last.record.marks & kMajorityMarks) != 0)
         addRestOfMajority(deciding, cluster, history, book_, arrows);
     else if (deciding.kind() == raft::MessageKind::requestVoteReply)
