@@ -220,9 +220,9 @@ private:
         for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
             const std::string earlier = step.isReworded ? "" : before;
             if (!each.brief.empty() && step.has(Cut::aside) && !beats_.empty()) {
-                const bool goesOn = beats_.back().text.main == each.brief;
-                beats_.push_back({each.events, {each.brief}, ends_.at(each.events), goesOn});
-                before = goesOn ? before : raft::sideBySide(before, each.brief);
+                // These words are about a state that passes, so they do not stay above the step's own.
+                beats_.push_back(
+                    {each.events, {each.brief}, ends_.at(each.events), beats_.back().text.main == each.brief});
             } else if (each.isAside && step.has(Cut::aside) && !beats_.empty()) {
                 beats_.back().until = std::min(beats_.back().until, each.events - 1);
             } else if (each.text == text || (step.isReworded && each.text == step.parts.stepDown)) {
