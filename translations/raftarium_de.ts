@@ -31305,10 +31305,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>nur %1 in Betrieb</translation>
     </message>
     <message>
-        <source>A majority is now %1 of %2.</source>
-        <translation>Eine Mehrheit sind jetzt %1 von %2.</translation>
-    </message>
-    <message>
         <source>That was in time: no election timer has run out.</source>
         <translation>Das war rechtzeitig: Kein Wahltimer ist abgelaufen.</translation>
     </message>
@@ -32166,6 +32162,70 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 comes back as a follower.</source>
         <translation>%1 kommt als Follower zurück.</translation>
+    </message>
+    <message>
+        <source>%1 cannot answer: its lease has run out, and no majority renews it.</source>
+        <translation>%1 kann nicht antworten: Sein Lease ist abgelaufen, und keine Mehrheit erneuert es.</translation>
+    </message>
+    <message>
+        <source>%1 has to check with the others, because its lease has run out.</source>
+        <translation>%1 muss die anderen fragen, weil sein Lease abgelaufen ist.</translation>
+    </message>
+    <message>
+        <source>%1 fails and changes nothing: it expects %5, but %2 has no value.</source>
+        <translation>%1 schlägt fehl und ändert nichts: Erwartet wird %5, aber %2 hat keinen Wert.</translation>
+    </message>
+    <message>
+        <source>%1 has not heard of that, and still acts as leader.</source>
+        <translation>%1 hat davon nichts erfahren und handelt weiter als Leader.</translation>
+    </message>
+    <message>
+        <source>A majority is now %1 of %2, not %3 of %4.</source>
+        <translation>Eine Mehrheit sind jetzt %1 von %2, nicht mehr %3 von %4.</translation>
+    </message>
+    <message>
+        <source>The vote of %1 is for term %3, so %2 does not count it in term %4.</source>
+        <translation>Die Stimme von %1 gilt für Term %3, also zählt %2 sie in Term %4 nicht.</translation>
+    </message>
+    <message>
+        <source>The votes of %1 are for term %3, so %2 does not count them in term %4.</source>
+        <translation>Die Stimmen von %1 gelten für Term %3, also zählt %2 sie in Term %4 nicht.</translation>
+    </message>
+    <message>
+        <source>%1 is already in term %4, and so refuses %3 from %2.</source>
+        <translation>%1 ist schon in Term %4 und lehnt deshalb %3 von %2 ab.</translation>
+    </message>
+    <message>
+        <source>%1 are already in term %4, and so refuse %3 from %2.</source>
+        <translation>%1 sind schon in Term %4 und lehnen deshalb %3 von %2 ab.</translation>
+    </message>
+    <message>
+        <source>%1 is a voter by now, but does not know that yet.</source>
+        <translation>%1 ist inzwischen Wähler, weiß das aber noch nicht.</translation>
+    </message>
+    <message>
+        <source>%1 is only a learner, so no majority needs it.</source>
+        <translation>%1 ist nur Learner, also braucht ihn keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because it knows no leader to ask.</source>
+        <translation>%1 lehnt ab, weil er keinen Leader kennt, den er fragen könnte.</translation>
+    </message>
+    <message>
+        <source>%1 does not lead, so it asks %2 how much is committed.</source>
+        <translation>%1 führt nicht und fragt deshalb %2, wie viel committet ist.</translation>
+    </message>
+    <message>
+        <source>%1 has to ask %2 how much is committed, but does not reach it.</source>
+        <translation>%1 muss %2 fragen, wie viel committet ist, erreicht ihn aber nicht.</translation>
+    </message>
+    <message>
+        <source>A majority holds the new leader&apos;s no-op, and that commits all before it.</source>
+        <translation>Eine Mehrheit hat das No-op des neuen Leaders, und das committet alle Einträge davor.</translation>
+    </message>
+    <message>
+        <source>The old leader %1 counts answers from before the election.</source>
+        <translation>Der alte Leader %1 zählt Antworten aus der Zeit vor der Wahl.</translation>
     </message>
 </context>
 </TS>

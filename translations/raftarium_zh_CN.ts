@@ -31273,10 +31273,6 @@ Click to go to the event that wrote it.</source>
         <translation>仅 %1 台在运行</translation>
     </message>
     <message>
-        <source>A majority is now %1 of %2.</source>
-        <translation>现在多数派是 %2 台中的 %1 台。</translation>
-    </message>
-    <message>
         <source>That was in time: no election timer has run out.</source>
         <translation>这还来得及：没有选举计时器到期。</translation>
     </message>
@@ -32134,6 +32130,70 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 comes back as a follower.</source>
         <translation>%1 以跟随者的身份回来。</translation>
+    </message>
+    <message>
+        <source>%1 cannot answer: its lease has run out, and no majority renews it.</source>
+        <translation>%1 无法回答：它的租约已到期，也没有多数派为它续约。</translation>
+    </message>
+    <message>
+        <source>%1 has to check with the others, because its lease has run out.</source>
+        <translation>%1 必须向其他服务器确认，因为它的租约已到期。</translation>
+    </message>
+    <message>
+        <source>%1 fails and changes nothing: it expects %5, but %2 has no value.</source>
+        <translation>%1 失败，什么也没改变：它期望 %5，但 %2 没有值。</translation>
+    </message>
+    <message>
+        <source>%1 has not heard of that, and still acts as leader.</source>
+        <translation>%1 还不知道这件事，仍以领导者身份行事。</translation>
+    </message>
+    <message>
+        <source>A majority is now %1 of %2, not %3 of %4.</source>
+        <translation>多数派现在是 %2 个中的 %1 个，不再是 %4 个中的 %3 个。</translation>
+    </message>
+    <message>
+        <source>The vote of %1 is for term %3, so %2 does not count it in term %4.</source>
+        <translation>%1 的投票属于任期 %3，所以 %2 在任期 %4 不计这张票。</translation>
+    </message>
+    <message>
+        <source>The votes of %1 are for term %3, so %2 does not count them in term %4.</source>
+        <translation>%1 的投票属于任期 %3，所以 %2 在任期 %4 不计这些票。</translation>
+    </message>
+    <message>
+        <source>%1 is already in term %4, and so refuses %3 from %2.</source>
+        <translation>%1 已进入任期 %4，所以拒绝 %2 发来的 %3。</translation>
+    </message>
+    <message>
+        <source>%1 are already in term %4, and so refuse %3 from %2.</source>
+        <translation>%1 都已进入任期 %4，所以拒绝 %2 发来的 %3。</translation>
+    </message>
+    <message>
+        <source>%1 is a voter by now, but does not know that yet.</source>
+        <translation>%1 现在已是投票成员，但自己还不知道。</translation>
+    </message>
+    <message>
+        <source>%1 is only a learner, so no majority needs it.</source>
+        <translation>%1 只是学习者，多数派不需要它。</translation>
+    </message>
+    <message>
+        <source>%1 refuses, because it knows no leader to ask.</source>
+        <translation>%1 拒绝，因为它不知道可以询问哪个领导者。</translation>
+    </message>
+    <message>
+        <source>%1 does not lead, so it asks %2 how much is committed.</source>
+        <translation>%1 不是领导者，所以向 %2 询问已提交到哪里。</translation>
+    </message>
+    <message>
+        <source>%1 has to ask %2 how much is committed, but does not reach it.</source>
+        <translation>%1 必须向 %2 询问已提交到哪里，但联系不上它。</translation>
+    </message>
+    <message>
+        <source>A majority holds the new leader&apos;s no-op, and that commits all before it.</source>
+        <translation>多数派持有新领导者的空操作，它之前的条目也随之提交。</translation>
+    </message>
+    <message>
+        <source>The old leader %1 counts answers from before the election.</source>
+        <translation>旧领导者 %1 计入的是选举之前的回复。</translation>
     </message>
 </context>
 </TS>

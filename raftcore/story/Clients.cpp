@@ -18,6 +18,9 @@ static Text refusalText(const Telling& telling, const Request& request) {
         return {QT_TRANSLATE_NOOP("text", "%1 refuses, because too many commands are waiting."), {telling.name()}};
     if (leads(*telling.host))
         return {QT_TRANSLATE_NOOP("text", "%1 refuses."), {telling.name()}};
+    // With a leader, a follower would serve this read.
+    if (request.read == ReadMode::readIndex && telling.reason(Reason::readRefused) && request.hint == 0)
+        return {QT_TRANSLATE_NOOP("text", "%1 refuses, because it knows no leader to ask."), {telling.name()}};
     if (request.hint == 0 || request.hint == telling.host->id())
         return {kRefusesWithoutLeader, {telling.name()}};
     const std::vector<std::string> names{telling.name(), telling.cluster.nameOf(request.hint)};
@@ -77,6 +80,30 @@ static void tellStuckRead(const Telling& telling, const Request& request) {
          {telling.name()}});
 }
 
+/// Why a read without an entry is not answered at once. Empty if that is only the usual round of heartbeats.
+static Text waitingReadText(const Telling& telling, ReadMode mode, bool isStuck) {
+    const bool hadLease = mode == ReadMode::lease && telling.cluster.options().leaseReads && leads(*telling.host) &&
+                          telling.state().leadership.leaseBegan && !telling.reason(Reason::readByLease) &&
+                          !telling.reason(Reason::readAwaitsCommit);
+    if (hadLease)
+        return {isStuck
+                    ? QT_TRANSLATE_NOOP("text", "%1 cannot answer: its lease has run out, and no majority renews it.")
+                    : QT_TRANSLATE_NOOP("text", "%1 has to check with the others, because its lease has run out."),
+                {telling.name()}};
+    if (telling.reason(Reason::readForwarded)) {
+        const ServerId leader = telling.state().leader;
+        const Host* host = telling.cluster.findHost(leader);
+        const bool isReached = host && host->isActive() && !telling.cluster.network().isCut(telling.host->id(), leader);
+        return {isReached ? QT_TRANSLATE_NOOP("text", "%1 does not lead, so it asks %2 how much is committed.")
+                          : QT_TRANSLATE_NOOP("text", "%1 has to ask %2 how much is committed, but does not reach it."),
+                {telling.name(), telling.cluster.nameOf(leader)}};
+    }
+    if (!isStuck)
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "%1 cannot answer, because no majority confirms that it still leads."),
+            {telling.name()}};
+}
+
 void Clients::beginRead(const Telling& telling, const Request& request) {
     const Cluster& cluster = telling.cluster;
     const Host& latest =
@@ -92,12 +119,10 @@ void Clients::beginRead(const Telling& telling, const Request& request) {
     if (request.status == RequestStatus::answered)
         return telling.dropActionStep();
     step->commands = {unloggedCommand(request)};
-    if (leadsButCannotCommit(telling)) {
+    const bool isStuck = leadsButCannotCommit(telling);
+    if (isStuck)
         step->kind = StoryKind::read;
-        addSentences(step->text,
-                     {QT_TRANSLATE_NOOP("text", "%1 cannot answer, because no majority confirms that it still leads."),
-                      {telling.name()}});
-    }
+    addSentences(step->text, waitingReadText(telling, *request.read, isStuck));
 }
 
 /// Why a read does not return a newer value that its server's log has. Empty if there is none.

@@ -3,13 +3,13 @@
 
 #include "raftcore/explain/Reach.h"
 #include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/CommitReasons.h"
 
 #include <algorithm>
 
 namespace raft::story {
 
 static constexpr std::size_t kMostDoomed = 64;
-static constexpr const char* kWithoutWaiting = QT_TRANSLATE_NOOP("text", "A majority held it without waiting for %1.");
 /// Opening a session is no command of a user.
 static bool isCommandEntry(const Entry& entry) {
     return entry.command() && entry.command()->kind != CommandKind::openSession &&
@@ -424,18 +424,19 @@ static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>
             continue;
         const IndexedEntry entry{index, committed.at(index)};
         const std::string* value = store.find(command->key);
-        if (isSwap(entry) && value && !store.knows(*command) &&
-            std::count(commands.begin(), commands.end(), entry) > 0) {
+        if (isSwap(entry) && !store.knows(*command) && std::count(commands.begin(), commands.end(), entry) > 0) {
             // Two commands with the same words would be taken for one.
             const IndexedEntry named = hasDuplicates(commands) ? IndexedEntry{index} : entry;
             const std::vector<std::string> words{commandNames({named}, Place::atBeginning),
-                                                 shortened(printable(command->key), 24), valueName(*value),
+                                                 shortened(printable(command->key), 24), value ? valueName(*value) : "",
                                                  valueName(command->value), valueName(command->expected.text())};
-            addSentences(text,
-                         {*value == command->expected.text()
-                              ? QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.")
-                              : QT_TRANSLATE_NOOP("text", "%1 fails and changes nothing: it expects %5, but %2 is %3."),
-                          words});
+            addSentences(
+                text,
+                {!value ? QT_TRANSLATE_NOOP("text", "%1 fails and changes nothing: it expects %5, but %2 has no value.")
+                 : *value == command->expected.text()
+                     ? QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.")
+                     : QT_TRANSLATE_NOOP("text", "%1 fails and changes nothing: it expects %5, but %2 is %3."),
+                 words});
         }
         store.apply(*command, index);
     }
@@ -462,72 +463,6 @@ static Text commitsLearntLate(const Telling& telling, Index known, Index firstNe
                 "text",
                 "Only with an entry of its own term does %1 learn of the earlier commit of %2, which has survived."),
             {telling.name(), commandNames(earlier)}};
-}
-
-/// Says whether the commit of this event has waited for a slow disk. Empty if no disk is slow.
-static Text roleOfSlowDisks(const Telling& telling, const IndexedEntry& command) {
-    ServerSet slow;
-    bool isNeeded = false;
-    for (const Host& host : telling.cluster.hosts()) {
-        if (host.diskState != DiskState::slow || host.stopped)
-            continue;
-        slow.insert(host.id());
-        isNeeded = isNeeded || holdsEntry(host.durable().log, command.index, command.entry.term);
-    }
-    const ServerId last = telling.sender() != 0 ? telling.sender() : telling.host ? telling.host->id() : 0;
-    if (slow.contains(last))
-        return {QT_TRANSLATE_NOOP("text", "The majority needed the slow disk of %1."), {telling.cluster.nameOf(last)}};
-    if (slow.empty() || isNeeded)
-        return {};
-    return {kWithoutWaiting, {serverNames(slow, telling.cluster)}};
-}
-
-/// The same for a slow link of the leader.
-static Text roleOfSlowLinks(const Telling& telling) {
-    const Cluster& cluster = telling.cluster;
-    if (!telling.host || telling.sender() == 0)
-        return {};
-    const auto isSlow = [&cluster](ServerId from, ServerId to) {
-        const LinkTiming* own = cluster.network().ownTiming(from, to);
-        return own && own->latency.low > cluster.timing().link.latency.high;
-    };
-    ServerSet slow;
-    for (const Host& host : cluster.hosts()) {
-        if (host.isActive() && (isSlow(telling.host->id(), host.id()) || isSlow(host.id(), telling.host->id())))
-            slow.insert(host.id());
-    }
-    if (slow.empty())
-        return {};
-    if (slow.contains(telling.sender()))
-        return {QT_TRANSLATE_NOOP("text", "The majority needed the slow link to %1."),
-                {telling.cluster.nameOf(telling.sender())}};
-    for (const ServerId id : slow) {
-        if (const Progress* peer = telling.state().progressOf(id);
-            peer && peer->matchIndex >= telling.state().commitIndex)
-            return {};
-    }
-    return {kWithoutWaiting, {serverNames(slow, telling.cluster)}};
-}
-
-/// Says whose copies the commit of this event has needed, although the leader no longer reaches them.
-static Text roleOfAbsentCopies(const Telling& telling) {
-    if (!telling.host || !leads(*telling.host) || !isPredictable(telling.cluster))
-        return {};
-    const ServerState& state = telling.state();
-    const ServerSet reached = reachOf(telling.cluster, state.id, MessageKind::appendEntries);
-    ServerSet absent;
-    for (const ServerId id : state.configuration.allVoters().without(reached)) {
-        const Progress* peer = state.progressOf(id);
-        const Host* host = telling.cluster.findHost(id);
-        // A full disk does not put a server out of reach.
-        if (peer && peer->matchIndex >= state.commitIndex && host && host->diskState != DiskState::full)
-            absent.insert(id);
-    }
-    if (absent.empty() || state.configuration.isMajority(reached))
-        return {};
-    return {QT_TRANSLATE_NOOP(
-                "text", "What %2 stored earlier still counts for the majority, although %1 no longer reaches %2."),
-            {telling.name(), serverNames(absent, telling.cluster)}};
 }
 
 /// Says which of two equal commands is meant, if only one is among those just committed.
@@ -562,9 +497,7 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
     else if (const Text duplicates = duplicatesText(commands); !duplicates.empty())
         addSentences(text, duplicates);
     if (hasOldEntries && telling.isSound && !isTwice) {
-        addSentences(
-            text, QT_TRANSLATE_NOOP(
-                      "text", "A majority holds an entry of the leader's own term, and that commits all before it."));
+        addSentences(text, roleOfOwnTerm(telling));
     } else if (constexpr Time kMillisecond = 1'000; isTimed_ && since != kNever && commands.size() == 1) {
         addSentences(text, {QT_TRANSLATE_NOOP("text", "That took %1 ms."),
                             {number((telling.event.record.time - since + kMillisecond / 2) / kMillisecond)}});
@@ -572,7 +505,8 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
         addSentences(text, ofDisks.empty() ? roleOfSlowLinks(telling) : ofDisks);
     }
     if (telling.isSound) {
-        addSentences(text, roleOfAbsentCopies(telling));
+        const Text ofOldLeader = roleOfOldAnswers(telling);
+        addSentences(text, ofOldLeader.empty() ? roleOfAbsentCopies(telling) : ofOldLeader);
         if (telling.host && leads(*telling.host) && telling.state().configuration.allVoters().size() == 1 &&
             !std::exchange(isLoneVoterTold_, true))
             addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 is the only voter, and so a majority by itself."),

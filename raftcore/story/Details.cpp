@@ -88,10 +88,42 @@ void Details::observe(const Telling& telling) {
     if (!unanswered_.empty())
         tellRetry(telling);
     const bool isAwaited = (duplicated_ && tellSecondCopy(telling)) || (!awaited_.empty() && tellArrival(telling));
-    if (!isAwaited && telling.host && !telling.host->isGuest()) {
+    if (!isAwaited && telling.host && !telling.host->isGuest() && !tellOvertaken(telling)) {
         tellFirsts(telling);
         followVotes(telling);
     }
+}
+
+/// Whoever forces a timeout while entries or votes are under way wants to see what becomes of them.
+bool Details::tellOvertaken(const Telling& telling) {
+    if (telling.sender() == 0 || !telling.isSound || telling.state().persistent.currentTerm != forcedTerm_)
+        return false;
+    const Message& message = *telling.event.message->message;
+    const std::string sender = telling.cluster.nameOf(message.from);
+    if (telling.reason(Reason::replyLate) && message.kind() == MessageKind::requestVoteReply && !message.isDenial() &&
+        telling.state().role == Role::candidate) {
+        if (overtaken_.emplace(message.from, message.to).second)
+            telling.tell(StoryKind::detail,
+                         {kVoteIsLate, {sender, telling.name(), number(message.term), number(forcedTerm_)}},
+                         {message.from});
+        return true;
+    }
+    // Later messages of that leader are refused like those of any other.
+    const auto isLacked = [&](const InFlight& each) {
+        const std::vector<IndexedEntry> carried = commandsIn(*each.message);
+        return each.cause < forcedAt_ && each.fate == LossReason::none && each.message->to == message.to &&
+               !carried.empty() &&
+               !holdsEntry(telling.state().persistent.log, carried.back().index, carried.back().entry.term);
+    };
+    if (!telling.reason(Reason::appendRefusedOldTerm))
+        return false;
+    if (isLacked(*telling.event.message) && overtaken_.emplace(message.from, message.to).second)
+        telling.tell(
+            StoryKind::detail,
+            {kRefusesOvertaken, {telling.name(), sender, commandNames(commandsIn(message)), number(forcedTerm_)}},
+            {message.to}, commandsIn(message));
+    return overtaken_.contains({message.from, message.to}) ||
+           std::any_of(telling.cluster.inFlight().begin(), telling.cluster.inFlight().end(), isLacked);
 }
 
 /// Whoever acts in the middle of an election wants to see single votes.
@@ -156,6 +188,12 @@ void Details::noteAction(const Telling& telling) {
     StoryStep* step = telling.actionStep();
     if (!step || !telling.host || telling.host->isGuest())
         return;
+    if (event.action->is<action::Timeout>() && telling.state().persistent.currentTerm > forcedTerm_ &&
+        telling.state().role == Role::candidate && telling.cluster.weather().isCalm()) {
+        forcedTerm_ = telling.state().persistent.currentTerm;
+        forcedAt_ = event.record.index;
+        overtaken_.clear();
+    }
     if (const char* idle = idleTimeoutText(telling)) {
         addSentences(step->text, textOf(idle, telling));
         told_.push_back(Reason::electionLeftToOthers);

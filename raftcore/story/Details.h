@@ -4,6 +4,7 @@
 #include "raftcore/story/Telling.h"
 
 #include <map>
+#include <set>
 
 // The part of a story that is about rules whose whole effect is that nothing goes wrong. Each is told once, or where
 // somebody has set it up.
@@ -20,6 +21,7 @@ private:
     bool tellSecondCopy(const Telling& telling);
     void tellRetry(const Telling& telling);
     void followVotes(const Telling& telling);
+    bool tellOvertaken(const Telling& telling);
     void tellFirsts(const Telling& telling);
 
     /// The messages that were delayed or duplicated by hand, by their numbers, with the sentence for their arrival.
@@ -36,6 +38,11 @@ private:
     bool isRepeatedByHand_ = false;
     /// The last term in whose election somebody has acted.
     Term steeredTerm_ = 0;
+    /// The last term that somebody has begun by hand, and the senders and receivers of the messages that it has
+    /// overtaken.
+    Term forcedTerm_ = 0;
+    EventIndex forcedAt_ = 0;
+    std::set<std::pair<ServerId, ServerId>> overtaken_;
     /// The servers that have restarted with a vote, and the term of that vote.
     std::map<ServerId, Term> remembering_;
     /// The last terms in which a refused vote was told: of any voter, and of one that had restarted.

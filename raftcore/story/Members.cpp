@@ -128,8 +128,9 @@ void Members::observe(const Telling& telling) {
 void Members::tellInheritedChange(const Telling& telling, Index heldBack) {
     const ServerState& leader = telling.state();
     const Term term = leader.persistent.currentTerm;
-    if (heldBack != leader.configurationIndex || leader.persistent.log.lastTerm() == term ||
-        std::exchange(inheritedIn_, term) == term)
+    // Its predecessor may have committed the change without telling anybody.
+    if (heldBack != leader.configurationIndex || heldBack <= telling.cluster.committed().lastIndex() ||
+        leader.persistent.log.lastTerm() == term || std::exchange(inheritedIn_, term) == term)
         return;
     Text text(QT_TRANSLATE_NOOP("text", "Enough servers hold the change, but its entry is from an earlier term."));
     addSentences(text, {kNeedsOwnEntry, {telling.name()}});
@@ -255,9 +256,16 @@ void Members::followCommits(const Telling& telling) {
             addSentences(text,
                          counted(gone.size(), QT_TRANSLATE_NOOP("text", "%1 is removed."),
                                  QT_TRANSLATE_NOOP("text", "%1 are removed."), {serverNames(gone, telling.cluster)}));
+        if (const Host* host = gone.size() == 1 ? telling.cluster.findHost(*gone.begin()) : nullptr;
+            host && host != telling.host && !host->isGuest() && leads(*host) &&
+            host->server.state().configurationIndex < index && host->server.state().configuration.isVoter(host->id()))
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 has not heard of that, and still acts as leader."),
+                                {telling.cluster.nameOf(host->id())}});
         if (const std::size_t earlier = (before.outgoing.empty() ? before.voters : before.outgoing).size();
             earlier != next->voters.size() && next->voters.size() > 1 && std::exchange(counted_, {}) != next->voters)
-            addSentences(text, {kMajorityIsNow, {number(next->votesNeeded()), number(next->voters.size())}});
+            addSentences(text, {kMajorityIsNow,
+                                {number(next->votesNeeded()), number(next->voters.size()), number(earlier / 2 + 1),
+                                 number(earlier)}});
         ServerSet stopped;
         for (const Host& host : telling.cluster.hosts()) {
             if (host.stopped && next->voters.contains(host.id()))

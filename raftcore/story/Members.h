@@ -24,7 +24,7 @@ inline constexpr const char* kCountsAtOnce =
 inline constexpr const char* kChangeCommitted =
     QT_TRANSLATE_NOOP("text", "The change is committed: %1 are the voters.");
 inline constexpr const char* kChangeIsStuck = QT_TRANSLATE_NOOP("text", "%1 cannot commit the change.");
-inline constexpr const char* kMajorityIsNow = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2.");
+inline constexpr const char* kMajorityIsNow = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2, not %3 of %4.");
 
 /// Whether a text says that a leader refuses a change of members.
 bool isChangeRefusal(const Text& text);

@@ -109,6 +109,18 @@ inline constexpr const char* kVotesForStopped =
     QT_TRANSLATE_NOOP("text", "%1 still votes for %2, but a stopped server counts no votes.");
 inline constexpr const char* kSeveralVoteForStopped =
     QT_TRANSLATE_NOOP("text", "%1 still vote for %2, but a stopped server counts no votes.");
+inline constexpr const char* kVoteIsLate =
+    QT_TRANSLATE_NOOP("text", "The vote of %1 is for term %3, so %2 does not count it in term %4.");
+inline constexpr const char* kVotesAreLate =
+    QT_TRANSLATE_NOOP("text", "The votes of %1 are for term %3, so %2 does not count them in term %4.");
+inline constexpr const char* kRefusesOvertaken =
+    QT_TRANSLATE_NOOP("text", "%1 is already in term %4, and so refuses %3 from %2.");
+inline constexpr const char* kRefuseOvertaken =
+    QT_TRANSLATE_NOOP("text", "%1 are already in term %4, and so refuse %3 from %2.");
+inline constexpr const char* kIsVoterUnaware =
+    QT_TRANSLATE_NOOP("text", "%1 is a voter by now, but does not know that yet.");
+inline constexpr const char* kIsOnlyLearner =
+    QT_TRANSLATE_NOOP("text", "%1 is only a learner, so no majority needs it.");
 inline constexpr const char* kRejoinsQuietly =
     QT_TRANSLATE_NOOP("text", "%1 hears from the leader %2, and follows it without causing an election.");
 inline constexpr const char* kRefusesWithoutLeader = QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses.");
@@ -243,6 +255,11 @@ inline bool tellsLastMessage(const Text& sentence) {
 
 inline bool tellsVotesForStopped(const Text& sentence) {
     return sentence.source == kVotesForStopped || sentence.source == kSeveralVoteForStopped;
+}
+
+inline bool tellsOvertakenMessage(const Text& sentence) {
+    return sentence.source == kVoteIsLate || sentence.source == kVotesAreLate || sentence.source == kRefusesOvertaken ||
+           sentence.source == kRefuseOvertaken;
 }
 
 inline bool namesOldLeaders(const Text& sentence) {

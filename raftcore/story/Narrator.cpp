@@ -428,6 +428,9 @@ void Narrator::observeAction(const Telling& telling) {
         // Joining sides takes no majority from a leader, so its lack of one is no news.
         const bool enablesElection = step->text.source == kJoinsSides && now == Prospect::leaderLacksMajority &&
                                      explaining::mayElect(telling.cluster);
+        if (isHarmless && telling.event.action->is<action::Stop, action::Pause>() &&
+            learnersOf(telling.cluster).contains(step->servers.front()))
+            return addSentences(step->text, {kIsOnlyLearner, {step->text.arguments.front()}});
         addSentences(step->text, enablesElection ? kCanElectAgain : prospectText(telling.cluster, now, prospect_));
         if (now == Prospect::leaderLacksMajority && step->text.source == kSplitsIntoGroups &&
             !explaining::mayElect(telling.cluster))

@@ -274,7 +274,9 @@ void ExportSource::goOnToOutcome() {
     const bool hasItsElection =
         isEdited && history.previous(to_, {raft::mark::kLeader}) >
                         history.previous(to_, {raft::mark::kElection | raft::mark::kStepDown | raft::mark::kAction});
-    int leaders = raft::story::isSettled(end) || hasRefusedCandidate(end) || hasCommitted || hasItsElection ? 0 : 1;
+    const bool isHandingOver = end.leader() != 0 && end.server(end.leader()).transferTarget != 0;
+    const bool isOver = raft::story::isSettled(end) || hasRefusedCandidate(end) || hasCommitted || hasItsElection;
+    int leaders = isOver && !isHandingOver ? 0 : 1;
     for (const raft::StoryStep& step : future.steps) {
         const bool beginsElection = step.kind == Kind::election || step.kind == Kind::leader ||
                                     step.text.source == raft::story::kAsksThoughRemoved;

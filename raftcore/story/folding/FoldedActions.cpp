@@ -109,8 +109,8 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned&
         const std::vector<Text>& asides = run.back().text.next;
         for (std::size_t i = 0; i < asides.size(); ++i) {
             if (!tellsWhatIsKept(asides[i]) && asides[i].source != kKeepsHigherTerm && asides[i].source != kLedBefore &&
-                asides[i].source != kIsFollowerNow && asides[i].source != kTimerBeginsAgain &&
-                (i > 0 || run.back().commands.empty()))
+                asides[i].source != kIsFollowerNow && asides[i].source != kIsVoterUnaware &&
+                asides[i].source != kTimerBeginsAgain && (i > 0 || run.back().commands.empty()))
                 addSentences(all.text, asides[i]);
         }
         addSentences(all.text, majorityBackBefore(run));
@@ -268,8 +268,8 @@ Steps withActionsMerged(const Steps& steps, const Cluster& names, const IsPinned
 
 Steps withTimeoutsAsOne(const Steps& steps, const Cluster& names) {
     const auto asks = [](const StoryStep& step, const char* sentence) {
-        return step.text.source == kTimerRunsOut && step.text.next.size() == 1 &&
-               step.text.next.front().source == sentence;
+        return (step.text.source == kTimerRunsOut || step.text.source == kTimerRunsOutEarly) &&
+               step.text.next.size() == 1 && step.text.next.front().source == sentence;
     };
     const auto termOf = [](const StoryStep& step) { return step.text.next.front().arguments.back(); };
     const auto continues = [&](StepRun run, const StoryStep& next) {
@@ -323,6 +323,13 @@ void nameEarlyTimeouts(Steps& steps) {
                   (deposes && step->kind != Kind::leader);
         if (step->text.source == kTimerRunsOut && deposes)
             step->text.source = kTimerRunsOutEarly;
+    }
+    // Further timeouts in that election are just as early.
+    bool isEarly = false;
+    for (StoryStep& step : steps) {
+        if (step.text.source == kTimerRunsOut && isEarly)
+            step.text.source = kTimerRunsOutEarly;
+        isEarly = step.kind != Kind::leader && (isEarly || step.text.source == kTimerRunsOutEarly);
     }
 }
 

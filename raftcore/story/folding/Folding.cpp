@@ -275,8 +275,8 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
     return mergedRuns(steps, continues, [&names](StepRun run) { return repairsAsOne(run, names); });
 }
 
-/// The last messages of a server that has crashed usually reach several others. Both sentences have the receivers as
-/// their first argument, and the sender as their second.
+/// The same often happens to several servers. Both sentences have those as their first argument, and the server at the
+/// other end of their messages as their second.
 Steps withReceiversAsOne(const Steps& steps, const char* ofOne, const char* ofSeveral, const Cluster& names,
                          const IsPinned& isPinned) {
     const auto continues = [&](StepRun run, const StoryStep& next) {
@@ -399,6 +399,9 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
             text.source = kBeginsJointInShort;
         if (text.next.size() > 1 && !learnsCommitsLater(StepRun(steps).subspan(i)))
             leaveOutDisk(text);
+        // The open command is the news of such a crash.
+        if (says(text, kStillOpen))
+            std::erase(text.next, Text(kNobodyLeads));
         const auto isCounted = [&](const Text& each) {
             return each.source == kReachesOnly && i > 0 &&
                    std::count(steps[i - 1].text.next.begin(), steps[i - 1].text.next.end(),
@@ -516,6 +519,8 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     takeBackFalseRescues(steps);
     steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
     steps = withReceiversAsOne(steps, kVotesForStopped, kSeveralVoteForStopped, end, isPinned);
+    steps = withReceiversAsOne(steps, kVoteIsLate, kVotesAreLate, end, isPinned);
+    steps = withReceiversAsOne(steps, kRefusesOvertaken, kRefuseOvertaken, end, isPinned);
     foldRoutineEndsOfJoint(steps, isPinned);
     dropFirstCandidacy(steps, isPinned);
     const bool isSubject = isAboutElections(steps);

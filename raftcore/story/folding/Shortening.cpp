@@ -60,7 +60,7 @@ static int importanceOf(const StoryStep& step) {
         step.text.source == kTakesOverLate || step.text.source == kChangeIsStuck ||
         says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);
-    if (says(step.text, kAbsentVoteCounts) || says(step.text, kTermIsTaken))
+    if (says(step.text, kAbsentVoteCounts) || says(step.text, kTermIsTaken) || tellsOvertakenMessage(step.text))
         return importanceOf(Kind::mistake);
     if (step.text.source == kTakesOver)
         return importanceOf(Kind::read);

@@ -29,7 +29,8 @@ bool isVictory(const Text& text) {
 bool leavesNoTrace(const StoryStep& step) {
     return step.kind == Kind::detail && step.text.source != kEndsJoint && step.text.source != kAsksThoughRemoved &&
            !tellsLastMessage(step.text) && !says(step.text, kRemembersVote) && step.text.source != kRivalGivesUp &&
-           step.text.source != kTransferTimesOut && !tellsVotesForStopped(step.text);
+           step.text.source != kTransferTimesOut && !tellsVotesForStopped(step.text) &&
+           !tellsOvertakenMessage(step.text);
 }
 
 Keeping keepingOf(const StoryStep& step) {
@@ -194,7 +195,7 @@ Text shortestTextOf(const StoryStep& step) {
         return step.text.next.front();
     if (step.kind == Kind::committed || text.source == kHeldUnheard || text.source == kRivalGivesUp ||
         text.source == kTakesOver || text.source == kTakesOverLate || text.source == kTransferTimesOut ||
-        tellsVotesForStopped(text))
+        tellsVotesForStopped(text) || tellsOvertakenMessage(text))
         return text;
     if (isRefusedForItsLog(step))
         return shortRefusalOf(step);
@@ -237,7 +238,7 @@ Text shortestTextOf(const StoryStep& step) {
             each.source == kIsStillCutOff || each.source == kFirstLearner || each.source == kFirstLearners ||
             each.source == kBeginsJointInShort || each.source == kHasNoAnswer || each.source == kHeldUnknown ||
             each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm || each.source == kOneRejoins ||
-            each.source == kSeveralRejoin)
+            each.source == kSeveralRejoin || each.source == kIsOnlyLearner)
             addSentences(text, each);
     }
     return text;
@@ -335,8 +336,10 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     Text text = shortestTextOf(step);
     if (text.empty())
         text = firstSentenceOf(step.text);
-    const bool hasTwoLeaders = isAlone && (next.kind == Kind::committed || next.kind == Kind::command ||
-                                           next.kind == Kind::stuck || next.kind == Kind::lost);
+    const bool hasTwoLeaders =
+        isAlone && (next.kind == Kind::committed || next.kind == Kind::command || next.kind == Kind::stuck ||
+                    next.kind == Kind::lost || next.kind == Kind::read || next.kind == Kind::configuration ||
+                    says(next.text, kBeginsJointInShort));
     // The picture shows the second crown, so it needs a word.
     for (const Text& each : step.kind == Kind::leader ? step.text.next : std::vector<Text>()) {
         if (namesOldLeaders(each) && hasTwoLeaders && stepDownOf(next).empty())

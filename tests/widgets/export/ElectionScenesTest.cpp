@@ -78,8 +78,8 @@ TEST_F(ElectionScenes, TheCommitOfALearnerIsNotCountedAsAJointOne) {
            {"event": 138, "time": 1186009, "do": "submit", "server": "leader", "command": "set x 1"})",
         190);
     EXPECT_EQ(factsAt("begins a joint").joint.value().index, 2U);
-    EXPECT_TRUE(has(texts(), "A majority is now 3 of 4. The stopped S1 still counts."));
-    EXPECT_TRUE(has(textsOfGif(), "A majority is now 3 of 4."));
+    EXPECT_TRUE(has(texts(), "A majority is now 3 of 4, not 2 of 3. The stopped S1 still counts."));
+    EXPECT_TRUE(has(textsOfGif(), "A majority is now 3 of 4, not 2 of 3."));
 }
 
 TEST_F(ElectionScenes, AJointConfigurationCountsBothMajoritiesAfterARestart) {

@@ -236,7 +236,7 @@ TEST_F(MixedScenes, ALongerLogThatLosesIsDrawnWholeAndExplained) {
 
 TEST_F(MixedScenes, AChangeOfMembersSaysWhatAMajorityIsThen) {
     act(R"({"at": 300, "do": "addServer", "server": 4})", 120, 3, R"({"jointConsensus": true})");
-    EXPECT_TRUE(has(texts(), "A majority is now 3 of 4."));
+    EXPECT_TRUE(has(texts(), "A majority is now 3 of 4, not 2 of 3."));
 }
 
 TEST_F(MixedScenes, ACandidateThatWinsItsTermIsNotSaidToBeHopeless) {

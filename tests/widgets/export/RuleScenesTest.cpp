@@ -30,4 +30,89 @@ TEST_F(RuleScenes, TheJumpOfATermGetsOneReason) {
     EXPECT_TRUE(has(texts(), "S2 runs again. Messages from a later term wait")) << raft::listOf(texts(), "\n");
 }
 
+TEST_F(RuleScenes, ACompareAndSetOfAMissingKeyIsSaidToFail) {
+    act(write(350, "cas x 1 2"), 40);
+    expectEverywhere("fails and changes nothing: it expects 1, but x has no value.");
+}
+
+TEST_F(RuleScenes, AReadAfterTheLeaseSaysThatItHasRunOut) {
+    act(write(355, "x=1") + R"(, {"at": 496, "do": "partition", "groups": [[3]]},
+        {"at": 516, "do": "read", "key": "x", "server": 3, "mode": "lease"},
+        {"at": 587, "do": "read", "key": "x", "server": 3, "mode": "lease"})",
+        69, 3, R"({"leaderStickiness": true, "checkQuorum": true, "leaseReads": true})");
+    expectEverywhere("S3 trusts its lease");
+    expectEverywhere("S3 cannot answer: its lease has run out");
+}
+
+TEST_F(RuleScenes, AFollowerSaysWhomItAsksForARead) {
+    const std::string read = R"("do": "read", "key": "x", "server": 1, "mode": "readIndex"})";
+    act(write(350, "x=1") + R"(, {"at": 500, )" + read + R"(, {"at": 600, "do": "partition", "groups": [[1]]},
+        {"at": 610, )" +
+            read + R"(, {"at": 1000, )" + read,
+        110, 3, R"({"readIndex": true})");
+    expectEverywhere("S1 does not lead, so it asks S3 how much is committed.");
+    expectEverywhere("S1 has to ask S3 how much is committed, but does not reach it.");
+    expectEverywhere("S1 refuses, because it knows no leader to ask.");
+}
+
+TEST_F(RuleScenes, VotesOfAnEarlierTermAreSaidNotToCount) {
+    act(write(324, "x=1") +
+            R"(, {"at": 509, "do": "timeout", "server": 1}, {"at": 518.4, "do": "timeout", "server": 1})",
+        79);
+    expectEverywhere("The votes of S2 and S3 are for term 2, so S1 does not count them in term 3.");
+    EXPECT_TRUE(has(texts(), "runs out early. S1 asks for votes in term 3.")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(RuleScenes, AnEntryThatAnElectionOvertakesIsSaidToBeRefused) {
+    act(write(332, "x=1") + R"(, {"at": 339.3, "do": "timeout", "server": 4})", 78, 5);
+    expectEverywhere("S4 is already in term 2, and so refuses x=1 from S3.");
+    EXPECT_FALSE(has(texts(), "refuses a message"));
+    EXPECT_EQ(arrowsOfStep("gets no vote from S1, S2, S3 and S5").size(), 4U);
+}
+
+TEST_F(RuleScenes, EarlyTimeoutsOfOneMomentShareASentence) {
+    act(R"({"at": 350, "do": "timeout", "server": 1}, {"do": "timeout", "server": 2})", 50);
+    expectEverywhere("S1 and S2 time out together");
+}
+
+TEST_F(RuleScenes, ALeaderThatIsRemovedBehindAPartitionIsSaidNotToKnow) {
+    act(R"({"at": 457, "do": "partition", "groups": [[3]]},
+           {"at": 713, "do": "changeConfiguration", "voters": [1, 2], "learners": [], "method": "joint"})",
+        110, 3, R"({"jointConsensus": true})");
+    expectEverywhere("S3 is removed. It has not heard of that, and still acts as leader.");
+}
+
+TEST_F(RuleScenes, ALearnerIsNamedWhenItCrashesAndWhenItReturnsAsAVoter) {
+    act(R"({"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"},
+           {"at": 500, "do": "stop", "server": 4},
+           {"at": 600, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "learners": [], "method": "joint"},
+           {"at": 900, "do": "restart", "server": 4})",
+        150, 3, R"({"jointConsensus": true})");
+    expectEverywhere("S4 crashes. It is only a learner");
+    EXPECT_TRUE(has(texts(), "S4 restarts. It is a voter by now")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(RuleScenes, AChangeThatIsCommittedIsNotSaidToWait) {
+    act(R"({"at": 350, "do": "changeConfiguration", "voters": [1, 2], "learners": [], "method": "joint"})", 110, 3,
+        R"({"jointConsensus": true})");
+    ASSERT_TRUE(has(texts(), "wins term 2")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "from an earlier term")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(RuleScenes, ANoOpIsNamedAsTheCauseOfACommit) {
+    act(write(350, "x=1") + R"(, {"at": 359, "do": "stop", "server": 3})", 70, 3, R"({"noOp": true})");
+    expectEverywhere("A majority holds the new leader's no-op");
+}
+
+TEST_F(RuleScenes, TheCommitOfAReplacedLeaderIsExplained) {
+    act(write(350, "x=1") + R"(, {"do": "pause", "server": 3}, {"at": 950, "do": "resume", "server": 3})", 90);
+    expectEverywhere("x=1 is committed. The old leader S3 counts answers from before the election.");
+}
+
+TEST_F(RuleScenes, AHandoverThatHasJustBegunIsToldToItsEnd) {
+    settings_.endsOnOutcome = true;
+    act(R"({"event": 20, "do": "transfer", "to": 2})", 21, 3, R"({"leadershipTransfer": true})");
+    expectEverywhere("S2 wins term 2");
+}
+
 } // namespace raftarium
