@@ -31229,10 +31229,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>So geht es weiter, mit %1 weiteren Leadern.</translation>
     </message>
     <message>
-        <source>%1 holds the entry, but does not know that it is committed.</source>
-        <translation>%1 hat den Eintrag, weiß aber nicht, dass er committet ist.</translation>
-    </message>
-    <message>
         <source>A message from %2 tells %1 that %3 is committed.</source>
         <translation>Eine Nachricht von %2 sagt %1, dass %3 committet ist.</translation>
     </message>
@@ -32226,6 +32222,42 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The old leader %1 counts answers from before the election.</source>
         <translation>Der alte Leader %1 zählt Antworten aus der Zeit vor der Wahl.</translation>
+    </message>
+    <message>
+        <source>%1 has to check with the others, because a transfer ends its lease.</source>
+        <translation>%1 muss die anderen fragen, weil eine Übergabe sein Lease beendet.</translation>
+    </message>
+    <message>
+        <source>%1 first asks a majority whether it still leads.</source>
+        <translation>%1 fragt zuerst eine Mehrheit, ob er noch führt.</translation>
+    </message>
+    <message>
+        <source>%1 is lost: the new leader&apos;s no-op is committed in its place.</source>
+        <translation>%1 ist verloren: An seiner Stelle ist das No-op des neuen Leaders committet.</translation>
+    </message>
+    <message>
+        <source>The learner %1 is removed, and gets no more entries.</source>
+        <translation>Der Learner %1 ist entfernt und bekommt keine Einträge mehr.</translation>
+    </message>
+    <message>
+        <source>This is a local read, and the new leader learns of that commit only with an entry of its own term.</source>
+        <translation>Das ist ein lokales Lesen, und der neue Leader erfährt von diesem Commit erst mit einem Eintrag aus seinem eigenen Term.</translation>
+    </message>
+    <message>
+        <source>This is a local read, and %1 holds the entry, but does not know that it is committed.</source>
+        <translation>Das ist ein lokales Lesen, und %1 hat den Eintrag, weiß aber nicht, dass er committet ist.</translation>
+    </message>
+    <message>
+        <source>%1 has missed the change of members, and its log is too old for a vote.</source>
+        <translation>%1 hat die Änderung der Mitglieder verpasst, und sein Log ist zu alt für eine Stimme.</translation>
+    </message>
+    <message>
+        <source>%1 is only a learner by now, but still believes that it votes.</source>
+        <translation>%1 ist inzwischen nur Learner, glaubt aber noch, eine Stimme zu haben.</translation>
+    </message>
+    <message>
+        <source>The logs of %1 are still empty.</source>
+        <translation>Die Logs von %1 sind noch leer.</translation>
     </message>
 </context>
 </TS>

@@ -31197,10 +31197,6 @@ Click to go to the event that wrote it.</source>
         <translation>如此反复，又换了 %1 任领导者。</translation>
     </message>
     <message>
-        <source>%1 holds the entry, but does not know that it is committed.</source>
-        <translation>%1 持有该条目，但不知道它已提交。</translation>
-    </message>
-    <message>
         <source>A message from %2 tells %1 that %3 is committed.</source>
         <translation>来自 %2 的消息告诉 %1，%3 已提交。</translation>
     </message>
@@ -32194,6 +32190,42 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The old leader %1 counts answers from before the election.</source>
         <translation>旧领导者 %1 计入的是选举之前的回复。</translation>
+    </message>
+    <message>
+        <source>%1 has to check with the others, because a transfer ends its lease.</source>
+        <translation>%1 必须向其他服务器确认，因为转移领导权会终止它的租约。</translation>
+    </message>
+    <message>
+        <source>%1 first asks a majority whether it still leads.</source>
+        <translation>%1 先向多数派确认自己是否仍是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 is lost: the new leader&apos;s no-op is committed in its place.</source>
+        <translation>%1 丢失了：在它的位置上提交的是新领导者的空操作。</translation>
+    </message>
+    <message>
+        <source>The learner %1 is removed, and gets no more entries.</source>
+        <translation>学习者 %1 已被移除，不再接收条目。</translation>
+    </message>
+    <message>
+        <source>This is a local read, and the new leader learns of that commit only with an entry of its own term.</source>
+        <translation>这是本地读取，而新领导者要等到有了本任期的条目才会得知那次提交。</translation>
+    </message>
+    <message>
+        <source>This is a local read, and %1 holds the entry, but does not know that it is committed.</source>
+        <translation>这是本地读取，%1 持有该条目，但不知道它已提交。</translation>
+    </message>
+    <message>
+        <source>%1 has missed the change of members, and its log is too old for a vote.</source>
+        <translation>%1 错过了成员变更，而且它的日志太旧，得不到投票。</translation>
+    </message>
+    <message>
+        <source>%1 is only a learner by now, but still believes that it votes.</source>
+        <translation>%1 现在只是学习者，但仍以为自己有投票权。</translation>
+    </message>
+    <message>
+        <source>The logs of %1 are still empty.</source>
+        <translation>%1 的日志都还是空的。</translation>
     </message>
 </context>
 </TS>

@@ -47,14 +47,48 @@ ServerSet answersUnderWay(const Cluster& cluster, ServerId asker) {
     return senders;
 }
 
+/// Whether no log can change before the next leader is elected.
+static bool areLogsFinal(const Cluster& cluster) {
+    const auto isOfLeader = [](const Message& message) {
+        return message.kind() == MessageKind::appendEntries || message.kind() == MessageKind::installSnapshot;
+    };
+    const auto isUnderWay = [&](const InFlight& each) { return isOfLeader(*each.message); };
+    const auto mayChangeLogs = [&](const Host& host) {
+        return host.isGuest() || !host.server.defects().empty() || !host.held.empty() ||
+               (host.isActive() && host.server.state().role == Role::leader) ||
+               std::any_of(host.inbox.begin(), host.inbox.end(), isUnderWay);
+    };
+    return std::none_of(cluster.hosts().begin(), cluster.hosts().end(), mayChangeLogs) &&
+           std::none_of(cluster.inFlight().begin(), cluster.inFlight().end(), isUnderWay);
+}
+
+/// The servers that would refuse this one their votes, because they have seen a change of members that it has missed.
+static ServerSet aheadByChange(const Cluster& cluster, const ServerState& asker) {
+    const auto endOf = [](const ServerState& each) {
+        return std::pair(each.persistent.log.lastTerm(), each.persistent.log.lastIndex());
+    };
+    ServerSet ahead;
+    for (const Host& host : cluster.hosts()) {
+        const ServerState& other = host.server.state();
+        if (other.configuration != asker.configuration && endOf(other) > endOf(asker))
+            ahead.insert(host.id());
+    }
+    return ahead;
+}
+
 bool mayElect(const Cluster& cluster) {
-    return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), [&cluster](const Host& host) {
+    const bool isFinal = areLogsFinal(cluster);
+    return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), [&](const Host& host) {
         const ServerState& state = host.server.state();
         if (!host.isActive())
             return false;
         ServerSet voters = reachOf(cluster, host.id(), MessageKind::requestVote);
         if (state.role == Role::candidate)
-            voters = voters.united(state.votesGranted).united(answersUnderWay(cluster, host.id()));
+            voters = voters.united(answersUnderWay(cluster, host.id()));
+        if (isFinal)
+            voters = voters.without(aheadByChange(cluster, state));
+        if (state.role == Role::candidate)
+            voters = voters.united(state.votesGranted);
         return state.configuration.isMajority(voters);
     });
 }

@@ -119,11 +119,6 @@ private:
         if (telling_.isSound && action_.is<action::Restart>())
             addSentences(step.text, keptTermText(cluster_, id, step.text.next.empty()));
         addSentences(step.text, unopposedText(cluster_, id));
-        // The picture still marks it as a learner.
-        if (const ServerId leader = knownLeader(cluster_); leader != 0 &&
-                                                           cluster_.server(leader).configuration.isVoter(id) &&
-                                                           cluster_.server(id).configuration.learners.contains(id))
-            addSentences(step.text, {kIsVoterUnaware, {nameOf(id)}});
         // That is why its term is about to jump. A pre-vote names a term that has not begun.
         const auto hasWaited = [this, id](const InFlight& each) {
             return each.arrived && each.message->to == id && each.message->kind() != MessageKind::preVote &&

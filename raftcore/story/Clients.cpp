@@ -80,7 +80,7 @@ static void tellStuckRead(const Telling& telling, const Request& request) {
          {telling.name()}});
 }
 
-/// Why a read without an entry is not answered at once. Empty if that is only the usual round of heartbeats.
+/// Why a read without an entry is not answered at once. Empty if a later step says so.
 static Text waitingReadText(const Telling& telling, ReadMode mode, bool isStuck) {
     const bool hadLease = mode == ReadMode::lease && telling.cluster.options().leaseReads && leads(*telling.host) &&
                           telling.state().leadership.leaseBegan && !telling.reason(Reason::readByLease) &&
@@ -98,19 +98,41 @@ static Text waitingReadText(const Telling& telling, ReadMode mode, bool isStuck)
                           : QT_TRANSLATE_NOOP("text", "%1 has to ask %2 how much is committed, but does not reach it."),
                 {telling.name(), telling.cluster.nameOf(leader)}};
     }
-    if (!isStuck)
+    if (isStuck)
+        return {QT_TRANSLATE_NOOP("text", "%1 cannot answer, because no majority confirms that it still leads."),
+                {telling.name()}};
+    if (!telling.reason(Reason::readIndexNoted))
         return {};
-    return {QT_TRANSLATE_NOOP("text", "%1 cannot answer, because no majority confirms that it still leads."),
+    return {mode == ReadMode::lease && telling.state().transferTarget != 0
+                ? QT_TRANSLATE_NOOP("text", "%1 has to check with the others, because a transfer ends its lease.")
+                : QT_TRANSLATE_NOOP("text", "%1 first asks a majority whether it still leads."),
             {telling.name()}};
 }
 
-void Clients::beginRead(const Telling& telling, const Request& request) {
+Clients::Latest Clients::latestOf(const Telling& telling, const std::string& key) {
     const Cluster& cluster = telling.cluster;
-    const Host& latest =
+    const Host& host =
         *std::max_element(cluster.hosts().begin(), cluster.hosts().end(), [](const Host& a, const Host& b) {
             return a.server.state().lastApplied < b.server.state().lastApplied;
         });
-    reads_[request.id] = {latest.server.state().lastApplied, latest.store.read(request.command->key)};
+    const Index applied = host.server.state().lastApplied;
+    // The only server that has applied a write may have crashed since.
+    const Log& committed = cluster.committed();
+    for (Index index = committed.lastIndex(); isPredictable(cluster) && index > applied && committed.has(index);
+         --index) {
+        const Command* command = committed.at(index).command();
+        if (!command || command->key != key || command->kind == CommandKind::get)
+            continue;
+        // A session can keep a command from being executed.
+        if (command->kind != CommandKind::set || command->session != 0)
+            break;
+        return {index, {ResultKind::value, command->value}};
+    }
+    return {applied, host.store.read(key)};
+}
+
+void Clients::beginRead(const Telling& telling, const Request& request) {
+    reads_[request.id] = latestOf(telling, request.command->key);
     if (!request.read)
         return tellStuckRead(telling, request);
     StoryStep* step = telling.actionStep();
@@ -158,14 +180,22 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
             addSentences(text, QT_TRANSLATE_NOOP("text", "That is out of date."));
         const Log& log = telling.cluster.server(request.server).persistent.log;
         const Log& committed = telling.cluster.committed();
-        if (isStale && telling.cluster.server(request.server).commitIndex < latest.applied && log.has(latest.applied) &&
-            committed.has(latest.applied) && log.at(latest.applied) == committed.at(latest.applied))
-            addSentences(
-                text,
-                {QT_TRANSLATE_NOOP("text", "%1 holds the entry, but does not know that it is committed."), {server}});
+        const bool holdsIt = isStale && telling.cluster.server(request.server).commitIndex < latest.applied &&
+                             log.has(latest.applied) && committed.has(latest.applied) &&
+                             log.at(latest.applied) == committed.at(latest.applied);
         if (!isStale)
             addSentences(text, unseenWriteText(telling.cluster, request));
-        if (telling.reason(Reason::readLocally))
+        if (holdsIt && telling.reason(Reason::readLocally))
+            addSentences(
+                text,
+                {knownLeader(telling.cluster) == request.server
+                     ? QT_TRANSLATE_NOOP("text", "This is a local read, and the new leader learns of that commit only "
+                                                 "with an entry of its own term.")
+                     : QT_TRANSLATE_NOOP(
+                           "text",
+                           "This is a local read, and %1 holds the entry, but does not know that it is committed."),
+                 {server}});
+        else if (telling.reason(Reason::readLocally))
             addSentences(text, {QT_TRANSLATE_NOOP("text", "This is a local read: %1 does not check with the others."),
                                 {server}});
         else if (telling.reason(Reason::readByLease))

@@ -20,6 +20,7 @@ private:
         Result value{};
     };
 
+    static Latest latestOf(const Telling& telling, const std::string& key);
     void beginRead(const Telling& telling, const Request& request);
     void endRead(const Telling& telling, const Request& request, const Latest& latest);
     void tellRoutine(const Telling& telling);

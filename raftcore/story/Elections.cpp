@@ -244,6 +244,11 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
             tellNoMajority(telling, request);
         hopeless_.insert(id);
         seen(id).wasCutOff = true;
+    } else if (prospectOf(telling.cluster) == Prospect::electionImpossible && hasMissedChange(telling)) {
+        if (isByHand || !hopeless_.contains(id))
+            addSentences(telling.tellOfHost(StoryKind::noMajority, kCannotWin, {number(term)}).text,
+                         {kIsTooOldForVote, {telling.name()}});
+        hopeless_.insert(id);
     } else if (isPreVote) {
         if (isByHand || (attempts_ == 0 && !isPreVoteTold_ && !ignored_.contains(id)))
             telling.tell(StoryKind::election, firstCandidateText(telling, before.role), {id});

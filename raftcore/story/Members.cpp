@@ -2,6 +2,7 @@
 #include "raftcore/story/Members.h"
 
 #include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/ActionSteps.h"
 
 #include <algorithm>
 #include <array>
@@ -69,6 +70,10 @@ static void nameDifference(const Telling& telling, const Configuration& earlier)
     else if (!added.empty() && removed.empty())
         step->text = counted(added.size(), QT_TRANSLATE_NOOP("text", "An operator asks to make %1 a voter."),
                              QT_TRANSLATE_NOOP("text", "An operator asks to make %1 voters."), {names.front()});
+    else if (const ServerSet gone = earlier.learners.without(telling.state().configuration.members());
+             added.empty() && removed.empty() && !gone.empty())
+        step->text = {QT_TRANSLATE_NOOP("text", "An operator asks to remove %1."),
+                      {serverNames(gone, telling.cluster)}};
     else if (const auto& learners = telling.event.action->as<action::ChangeConfiguration>()->learners;
              added.empty() && removed.size() == 1 && std::count(learners.begin(), learners.end(), *removed.begin()) > 0)
         step->text = {QT_TRANSLATE_NOOP("text", "An operator asks to make %1 a learner, without a vote."),
@@ -86,6 +91,23 @@ static void tellFailedTransfer(const Telling& telling, const Because& because) {
                        {telling.cluster.nameOf(static_cast<ServerId>(because.values[0])), milliseconds(waited)});
 }
 
+/// A picture shows a server that returns in the role that it believes to have.
+static void tellMissedRole(const Telling& telling, const Configuration& committed) {
+    const ServerState& own = telling.state();
+    const bool isPromoted = committed.isVoter(own.id) && own.configuration.learners.contains(own.id);
+    const bool isDemoted = committed.learners.contains(own.id) && own.configuration.isVoter(own.id);
+    // Otherwise its own configuration can be the newer one.
+    const Log& log = telling.cluster.committed();
+    const bool isBehind = own.configurationIndex == 0 ||
+                          (log.has(own.configurationIndex) && own.persistent.log.has(own.configurationIndex) &&
+                           log.termAt(own.configurationIndex) == own.persistent.log.termAt(own.configurationIndex));
+    if (!isBehind || (!isPromoted && !isDemoted))
+        return;
+    std::vector<Text>& asides = telling.actionStep()->text.next;
+    std::erase_if(asides, tellsWhatIsKept);
+    asides.insert(asides.begin(), {isPromoted ? kIsVoterUnaware : kIsLearnerUnaware, {telling.name()}});
+}
+
 void Members::observe(const Telling& telling) {
     // A refused request changes nothing, so it is compared with the voters in force. Those can be an open change's.
     if (telling.event.action && telling.host)
@@ -96,6 +118,8 @@ void Members::observe(const Telling& telling) {
         followCommits(telling);
     if (!telling.host || telling.host->isGuest())
         return;
+    if (telling.isSound && telling.actionStep() && telling.event.action->is<action::Restart, action::Resume>())
+        tellMissedRole(telling, committed_);
     if (telling.host->id() == stuckLeader_)
         followStuckChange(telling);
     const Log& log = telling.state().persistent.log;
@@ -116,12 +140,15 @@ void Members::observe(const Telling& telling) {
             tellInheritedChange(telling, because.values[0]);
         else if (because.reason == Reason::transferGivenUp)
             tellFailedTransfer(telling, because);
-        else if (because.reason == Reason::configurationRolledBack && !std::exchange(isRollbackTold_, true))
-            telling.tellOfHost(
-                StoryKind::configuration,
-                QT_TRANSLATE_NOOP("text", "%1 deletes a change of members, and goes back to the voters %2."),
-                {serverNames(telling.state().configuration.voters, telling.cluster)});
     }
+}
+
+void Members::observeRollback(const Telling& telling) {
+    if (telling.host && !telling.host->isGuest() && telling.reason(Reason::configurationRolledBack) &&
+        !std::exchange(isRollbackTold_, true))
+        telling.tellOfHost(StoryKind::configuration,
+                           QT_TRANSLATE_NOOP("text", "%1 deletes a change of members, and goes back to the voters %2."),
+                           {serverNames(telling.state().configuration.voters, telling.cluster)});
 }
 
 /// A leader that has no entry of its own term cannot finish the change of its predecessor.
@@ -243,13 +270,19 @@ void Members::followCommits(const Telling& telling) {
             continue;
         const Configuration before = std::exchange(committed_, *next);
         removed_ = removed_.united(before.members()).without(next->members());
-        if (!next->outgoing.empty() || (next->voters == before.voters && before.outgoing.empty()))
+        const ServerSet gone = before.members().without(next->members());
+        const bool hasSameVoters = next->voters == before.voters && before.outgoing.empty();
+        if (hasSameVoters && next->outgoing.empty() && gone.size() == 1)
+            telling.tell(StoryKind::configuration,
+                         {QT_TRANSLATE_NOOP("text", "The learner %1 is removed, and gets no more entries."),
+                          {serverNames(gone, telling.cluster)}},
+                         serversWith(0, gone));
+        if (!next->outgoing.empty() || hasSameVoters)
             continue;
         Text text =
             counted(next->voters.size(), QT_TRANSLATE_NOOP("text", "The change is committed: %1 is the only voter."),
                     kChangeCommitted, {serverNames(next->voters, telling.cluster)});
         // A leader that has removed itself is said to step down.
-        const ServerSet gone = before.members().without(next->members());
         const bool isOnlyLeader =
             telling.reason(Reason::leaderRemoved) && gone.size() == 1 && gone.contains(telling.host->id());
         if (!gone.empty() && !isOnlyLeader)

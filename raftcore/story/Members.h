@@ -34,6 +34,10 @@ public:
     explicit Members(const Cluster& start);
 
     void observe(const Telling& telling);
+    /// This is apart from the rest, since an old leader steps down before it deletes its change.
+    void observeRollback(const Telling& telling);
+    /// Whether a committed change has removed this server.
+    [[nodiscard]] bool isRemoved(ServerId id) const { return removed_.contains(id); }
     /// The servers that still run, although a committed change has removed them.
     [[nodiscard]] ServerSet removedButRunning(const Cluster& cluster) const;
 

@@ -119,6 +119,10 @@ inline constexpr const char* kRefuseOvertaken =
     QT_TRANSLATE_NOOP("text", "%1 are already in term %4, and so refuse %3 from %2.");
 inline constexpr const char* kIsVoterUnaware =
     QT_TRANSLATE_NOOP("text", "%1 is a voter by now, but does not know that yet.");
+inline constexpr const char* kIsLearnerUnaware =
+    QT_TRANSLATE_NOOP("text", "%1 is only a learner by now, but still believes that it votes.");
+inline constexpr const char* kIsTooOldForVote =
+    QT_TRANSLATE_NOOP("text", "%1 has missed the change of members, and its log is too old for a vote.");
 inline constexpr const char* kIsOnlyLearner =
     QT_TRANSLATE_NOOP("text", "%1 is only a learner, so no majority needs it.");
 inline constexpr const char* kRejoinsQuietly =

@@ -155,6 +155,7 @@ void Narrator::observe(const Event& event, const Cluster& after, const Safety& s
     details_.observe(telling);
     members_.observe(telling);
     elections_.observe(telling);
+    members_.observeRollback(telling);
     commands_.observe(telling);
     clients_.observe(telling);
     followers_.observe(telling, commands_.justDeleted());
@@ -417,7 +418,9 @@ void Narrator::observeAction(const Telling& telling) {
         telling.cluster.timing().electionTimers == TimerMode::automatic && step->text.next.empty())
         addSentences(step->text, kTimerBeginsAgain);
     const auto* stop = telling.event.action->as<action::Stop>();
-    if (stop && (isHarmless || now == prospect_) && !step->isMinor && isOutsider(telling.cluster, stop->server)) {
+    if (stop && (isHarmless || now == prospect_) && !step->isMinor &&
+        (isOutsider(telling.cluster, stop->server) ||
+         (telling.cluster.leader() == 0 && members_.isRemoved(stop->server)))) {
         if (step->text.source == kCrashes)
             step->text.source = kIsShutDown;
         addSentences(step->text, {QT_TRANSLATE_NOOP("text", "%1 is not a member, so the cluster does not miss it."),

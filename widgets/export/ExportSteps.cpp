@@ -83,7 +83,8 @@ bool skipsToEnd(const Story& shortened, const Story& whole) {
            });
 }
 
-/// At most this many steps. If an action gets none, the summary that all logs are equal gives up its place.
+/// At most this many steps. If an action or the last outcome gets none, the summary that all logs are equal gives up
+/// its place.
 Story proposalOf(const Story& story, std::size_t most, const std::set<raft::EventIndex>& kept) {
     const auto actionsIn = [](const Story& steps) {
         return std::ranges::count_if(
@@ -91,7 +92,8 @@ Story proposalOf(const Story& story, std::size_t most, const std::set<raft::Even
     };
     Story proposed = story;
     raft::shorten(proposed, most, kept);
-    if (actionsIn(proposed) < actionsIn(story) && endsTwice(story, kept) &&
+    if (endsTwice(story, kept) &&
+        (actionsIn(proposed) < actionsIn(story) || std::ranges::count(proposed, story[story.size() - 2]) == 0) &&
         raft::story::says(story.back().text, raft::story::kSameLogs)) {
         proposed.assign(story.begin(), std::prev(story.end()));
         raft::shorten(proposed, most, kept);

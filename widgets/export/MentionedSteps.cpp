@@ -62,6 +62,14 @@ Missing worthNaming(Missing missing, const raft::StoryStep& next) {
     return missing;
 }
 
+/// A text that precedes a step's own need not say what that one says.
+raft::Text withoutAsidesOf(const raft::StoryStep& step, raft::Text text) {
+    std::erase_if(text.next, [own = raft::briefTextOf(step).next](const raft::Text& each) {
+        return std::ranges::count(own, each) > 0;
+    });
+    return text;
+}
+
 class Mentioner {
 public:
     Mentioner(ExportSource& source, raft::BranchId branch, const std::vector<raft::StoryStep>& story, StepsFor use,
@@ -131,7 +139,8 @@ private:
         // Before "The change is committed", a command would be taken for that change. It waits for the next picture.
         Missing later;
         if (step.text.source == raft::story::kChangeCommitted && step.commands.empty() && &step != &story_.back() &&
-            use_ != StepsFor::video && std::ranges::count(missing_, Kind::action, &raft::StoryStep::kind) == 0) {
+            use_ != StepsFor::video && std::ranges::count(missing_, Kind::action, &raft::StoryStep::kind) == 0 &&
+            std::ranges::count(missing_, Kind::committed, &raft::StoryStep::kind) == 0) {
             const auto isArrival = [](const raft::StoryStep* each) { return each->kind == Kind::command; };
             std::ranges::copy_if(missing_, std::back_inserter(later), isArrival);
             std::erase_if(missing_, isArrival);
@@ -190,7 +199,7 @@ private:
             else if (listing(*each).isCaption)
                 said = raft::sideBySide(raft::sideBySide(said, pictureWords().say(std::exchange(text, {}))),
                                         listing(*each).text);
-            else if (const raft::Text mention = raft::mentionOf(*each, step, named.size() == 1);
+            else if (const raft::Text mention = withoutAsidesOf(step, raft::mentionOf(*each, step, named.size() == 1));
                      mention != raft::firstSentenceOf(step.text))
                 raft::addSentences(text, text.empty() ? mention : raft::afterOtherSentences(mention));
         }

@@ -110,7 +110,8 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned&
         for (std::size_t i = 0; i < asides.size(); ++i) {
             if (!tellsWhatIsKept(asides[i]) && asides[i].source != kKeepsHigherTerm && asides[i].source != kLedBefore &&
                 asides[i].source != kIsFollowerNow && asides[i].source != kIsVoterUnaware &&
-                asides[i].source != kTimerBeginsAgain && (i > 0 || run.back().commands.empty()))
+                asides[i].source != kIsLearnerUnaware && asides[i].source != kTimerBeginsAgain &&
+                (i > 0 || run.back().commands.empty()))
                 addSentences(all.text, asides[i]);
         }
         addSentences(all.text, majorityBackBefore(run));

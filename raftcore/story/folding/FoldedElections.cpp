@@ -109,7 +109,8 @@ Steps withoutRepeatedFailures(const Steps& steps) {
     ServerSet hopeless;
     for (const StoryStep& step : steps) {
         const bool isByHand = !result.empty() && result.back().event == step.event;
-        if (step.kind != StoryKind::noMajority || isByHand || !hopeless.contains(step.servers.front()))
+        if (step.kind != StoryKind::noMajority || isByHand || !hopeless.contains(step.servers.front()) ||
+            says(step.text, kIsTooOldForVote))
             result.push_back(step);
         for (const ServerId id : step.servers) {
             if (step.kind == StoryKind::noMajority)

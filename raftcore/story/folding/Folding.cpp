@@ -227,9 +227,11 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
         std::all_of(parts.begin(), parts.end(), [](const StoryStep& each) { return tellsWhoDeposes(each.text); }))
         parts = {{.text = {kHearOfHigherTerm, {serverNames(deposed, names)}}}};
     for (StoryStep& step : parts) {
-        // The picture shows the message that repairs the log, and not that request.
+        // The picture shows the message that repairs the log, and not that request or refusal.
         if (step.text.source == kHearsOfTermLate && !repaired.empty())
             step.text.source = kHearsOfTerm;
+        else if (step.text.source == kRejectsOldLeader && !repaired.empty())
+            step.text.source = kHearsOfTermFrom;
         addSentences(all.text, step.text);
     }
     for (const StoryStep& step : run) {
@@ -488,6 +490,10 @@ Steps withOneStepPerEvent(const Steps& steps) {
                                 (run.front().kind == Kind::overwritten && run.back().kind == Kind::caughtUp))) {
             all.text = run.front().text;
             addSentences(all.text, firstSentenceOf(run.back().text));
+        } else if (run.size() == 2 && run.front().kind == Kind::noMajority && run.back().kind == Kind::read) {
+            // The candidacy only says why the read ends.
+            all.text = firstSentenceOf(run.front().text);
+            addSentences(all.text, run.back().text);
         } else if (run.size() == 2 && run.front().kind == Kind::lost && run.back().kind == Kind::caughtUp) {
             all.text = replacementText(run.back().text, run.front().text);
         }

@@ -34,7 +34,9 @@ bool leavesNoTrace(const StoryStep& step) {
 }
 
 Keeping keepingOf(const StoryStep& step) {
-    if (step.isAction() || step.text.source == kSent || tellsSendingAndCommit(step))
+    // Without its failure, a change would seem to have been made.
+    if (step.isAction() || step.text.source == kSent || tellsSendingAndCommit(step) ||
+        step.text.source == kChangeIsStuck)
         return Keeping::longest;
     // A leader's stepping down is the cause of the next election.
     const bool isOnWay =
@@ -219,9 +221,9 @@ Text shortestTextOf(const StoryStep& step) {
         });
         return victory == later.end() ? text : *victory;
     }
-    // Later steps count on that.
+    // Later steps count on a new number of votes.
     for (const Text& each : step.text.next) {
-        if (text.source == kChangeCommitted && each.source == kMajorityIsNow)
+        if (text.source == kChangeCommitted && each.source == kMajorityIsNow && each.arguments[0] != each.arguments[2])
             addSentences(text, each);
     }
     // A crown must not vanish without a word or without its cause, and a log must not grow without one.
@@ -238,7 +240,7 @@ Text shortestTextOf(const StoryStep& step) {
             each.source == kIsStillCutOff || each.source == kFirstLearner || each.source == kFirstLearners ||
             each.source == kBeginsJointInShort || each.source == kHasNoAnswer || each.source == kHeldUnknown ||
             each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm || each.source == kOneRejoins ||
-            each.source == kSeveralRejoin || each.source == kIsOnlyLearner)
+            each.source == kSeveralRejoin || each.source == kIsOnlyLearner || each.source == kIsLearnerUnaware)
             addSentences(text, each);
     }
     return text;
@@ -331,7 +333,8 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     if (step.text.source == kHasCaughtUp && next.kind == Kind::committed && next.commands == step.commands)
         return {kCatchesUpInShort, step.text.arguments};
     // Nothing else says what that entry is. Between an action and its commit, that would bury both.
-    if (says(step.text, kNeedsBothMajorities) && !(step.isAction() && next.text.source == kChangeCommitted))
+    if (says(step.text, kNeedsBothMajorities) && !(step.isAction() && next.text.source == kChangeCommitted) &&
+        (isAlone || next.text.source != kEndsJoint))
         return briefTextOf(step);
     Text text = shortestTextOf(step);
     if (text.empty())

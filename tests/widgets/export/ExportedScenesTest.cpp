@@ -602,7 +602,7 @@ TEST_F(StepsOfExports, AnElectionThatIsUnderWayAtACommandIsToldFirst) {
              .value());
     for (const Texts& told : {texts(), textsOfGif()}) {
         EXPECT_TRUE(has(told, "S4 hears from no leader")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "S2 has the higher term 3, and rejects a message from S4.")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S4 hears of term 3 from S2, and steps down.")) << raft::listOf(told, "\n");
     }
 }
 

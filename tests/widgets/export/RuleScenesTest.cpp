@@ -115,4 +115,88 @@ TEST_F(RuleScenes, AHandoverThatHasJustBegunIsToldToItsEnd) {
     expectEverywhere("S2 wins term 2");
 }
 
+TEST_F(RuleScenes, ALeaderSaysWhyAReadHasToWait) {
+    const std::string read = R"("do": "read", "key": "x", "server": 3, "mode": )";
+    act(write(350, "x=1") + R"(, {"at": 500, )" + read + R"("readIndex"}, {"at": 600, "do": "transfer", "to": 2},
+        {"at": 601, )" +
+            read + R"("lease"})",
+        90, 3, R"({"readIndex": true, "leaseReads": true, "leaderStickiness": true, "checkQuorum": true,
+                   "leadershipTransfer": true})");
+    EXPECT_TRUE(has(texts(), "S3 first asks a majority whether it still leads.")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "because a transfer ends its lease.")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(RuleScenes, ANoOpIsNamedAsTheCauseOfALoss) {
+    act(R"({"at": 350, "do": "partition", "groups": [[3]]}, )" + write(370, "x=1"), 80, 3, R"({"noOp": true})");
+    expectEverywhere("x=1 is lost: the new leader's no-op is committed in its place.");
+}
+
+TEST_F(RuleScenes, TheRemovalOfALearnerIsTold) {
+    act(R"({"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"},
+           {"at": 500, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [], "method": "joint"})",
+        90, 3, R"({"jointConsensus": true})");
+    expectEverywhere("An operator asks to remove S4.");
+    expectEverywhere("The learner S4 is removed");
+}
+
+TEST_F(RuleScenes, AnOldLeaderStepsDownBeforeItDeletesItsChange) {
+    act(write(350, "x=1") + R"(, {"at": 500, "do": "partition", "groups": [[3]]},
+           {"at": 505, "do": "changeConfiguration", "voters": [2, 3], "learners": [], "method": "single"}, )" +
+            write(1105, "x=2") + R"(, {"at": 1255, "do": "healAll"})",
+        150, 3, R"({"singleServerChanges": true})");
+    const std::string told = raft::listOf(texts(), "\n");
+    ASSERT_NE(told.find("deletes a change"), std::string::npos) << told;
+    EXPECT_LT(told.find("steps down"), told.find("deletes a change")) << told;
+}
+
+TEST_F(RuleScenes, AServerThatHasMissedItsDemotionBringsNoMajorityBack) {
+    act(R"({"at": 435, "do": "stop", "server": 1},
+           {"at": 548.5, "do": "changeConfiguration", "voters": [2, 3], "learners": [1], "method": "joint"}, )" +
+            write(562, "x=1") +
+            R"(, {"at": 1086, "do": "stop", "server": 3}, {"at": 1246, "do": "restart", "server": 1})",
+        126, 3, R"({"jointConsensus": true})");
+    EXPECT_FALSE(has(texts(), "can elect")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(textsOfGif(), "majority is back")) << raft::listOf(textsOfGif(), "\n");
+    expectEverywhere("has missed the change of members");
+    const std::string figure = raft::listOf(texts(StepsFor::figure), "\n");
+    EXPECT_LT(figure.find("sends x=1"), figure.find("x=1 is committed")) << figure;
+}
+
+TEST_F(RuleScenes, AStaleReadFromANewLeaderNamesItsCause) {
+    act(write(351, "x=1") + ", " + write(701, "x=2") + R"(, {"at": 720.6, "do": "stop", "server": 3},
+        {"at": 1288, "do": "read", "key": "x", "server": "leader", "mode": "local"})",
+        110);
+    expectEverywhere(
+        "x was already 2 when it asked. This is a local read, and the new leader learns of that commit only");
+}
+
+TEST_F(RuleScenes, TheLastHeartbeatOfADeposedLeaderIsNoStep) {
+    act(R"({"at": 408.7, "do": "pause", "server": 3}, {"at": 1069, "do": "stop", "server": 4}, {"do": "stop", "server": 5}, )" +
+            write(1224, "x=1") + R"(, {"at": 1667.3, "do": "resume", "server": 3})",
+        391, 5);
+    EXPECT_TRUE(texts(StepsFor::figure).back().starts_with("x=1 is committed."));
+    EXPECT_EQ(arrowsOfStep("can copy it only to S1").size(), 3U) << "one to S1, two crosses, and none to the paused S3";
+}
+
+TEST_F(RuleScenes, AStuckPromotionIsToldOnceAndEverywhere) {
+    act(R"({"at": 333, "do": "changeConfiguration", "voters": [2, 3], "learners": [1], "method": "joint"},
+           {"at": 1057, "do": "stop", "server": 2}, )" +
+            write(1196, "x=1") +
+            R"(, {"at": 1684, "do": "promote", "server": 1}, {"at": 2189, "do": "restart", "server": 2})",
+        315, 3, R"({"jointConsensus": true})");
+    expectEverywhere("S3 cannot commit the change.");
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S2 crashes. A client sends x=1"))
+        << raft::listOf(texts(StepsFor::figure), "\n");
+    EXPECT_FALSE(has({texts().back()}, "same log")) << texts().back();
+}
+
+TEST_F(RuleScenes, ARemovedServerIsNotMissedWhileNobodyLeads) {
+    act(write(266, "x=1") +
+            R"(, {"at": 491.5, "do": "changeConfiguration", "voters": [4, 5, 6], "learners": [], "method": "joint"},
+           {"at": 714, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, {"do": "stop", "server": 3})",
+        140, 3, R"({"jointConsensus": true})");
+    expectEverywhere("S1, S2 and S3 are shut down.");
+    EXPECT_FALSE(has(textsOfGif(), "repairs")) << raft::listOf(textsOfGif(), "\n");
+}
+
 } // namespace raftarium

@@ -261,7 +261,9 @@ static void addOtherCopies(const raft::Event& last, const raft::Cluster& cluster
         return;
     std::vector<FigureArrow> others;
     for (const raft::InFlight& flight : book.at(copy.cause).event.sent) {
-        if (flight.message->kind() == copy.message->kind() && flight.message->to != copy.message->to)
+        const raft::Host* receiver = cluster.findHost(flight.message->to);
+        if (flight.message->kind() == copy.message->kind() && flight.message->to != copy.message->to &&
+            !(receiver && receiver->paused))
             others.push_back(arrowUnderWay(flight, cluster));
     }
     if (std::any_of(others.begin(), others.end(), [](const FigureArrow& each) { return each.isLost; }))

@@ -80,12 +80,16 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
     // Without the repair, a heartbeat would seem to bring or replace entries. An empty log is not broken.
     const raft::Cluster then = timeline.history().stateAfter(*first);
-    const bool isEmpty = refusing.size() == 1 && then.server(*refusing.begin()).persistent.log.lastIndex() == 0;
+    bool isEmpty = true;
+    for (const raft::ServerId id : refusing)
+        isEmpty = isEmpty && then.findHost(id) && then.server(id).persistent.log.lastIndex() == 0;
     const std::string brief =
         words.say(raft::story::counted(refusing.size(),
                                        isEmpty ? QT_TRANSLATE_NOOP("text", "The log of %1 is still empty.")
                                                : QT_TRANSLATE_NOOP("text", "%2 repairs the log of %1."),
-                                       QT_TRANSLATE_NOOP("text", "%2 repairs the logs of %1."), text.arguments));
+                                       isEmpty ? QT_TRANSLATE_NOOP("text", "The logs of %1 are still empty.")
+                                               : QT_TRANSLATE_NOOP("text", "%2 repairs the logs of %1."),
+                                       text.arguments));
     // A step that speaks of refusals has to show them.
     if (const raft::Event end = cursor.event(timeline.branch(), last);
         end.reason(raft::Reason::nextSteppedBack) || end.reason(raft::Reason::nextSkippedBack))
