@@ -432,7 +432,8 @@ void Narrator::observeAction(const Telling& telling) {
         const bool enablesElection = step->text.source == kJoinsSides && now == Prospect::leaderLacksMajority &&
                                      explaining::mayElect(telling.cluster);
         if (isHarmless && telling.event.action->is<action::Stop, action::Pause>() &&
-            learnersOf(telling.cluster).contains(step->servers.front()))
+            learnersOf(telling.cluster).contains(step->servers.front()) &&
+            !telling.cluster.server(telling.cluster.leader()).configuration.isVoter(step->servers.front()))
             return addSentences(step->text, {kIsOnlyLearner, {step->text.arguments.front()}});
         addSentences(step->text, enablesElection ? kCanElectAgain : prospectText(telling.cluster, now, prospect_));
         if (now == Prospect::leaderLacksMajority && step->text.source == kSplitsIntoGroups &&

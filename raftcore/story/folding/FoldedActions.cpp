@@ -6,6 +6,7 @@
 #include "raftcore/story/Standing.h"
 
 #include <algorithm>
+#include <array>
 
 namespace raft::story {
 namespace {
@@ -73,6 +74,13 @@ Steps withShutdownsAsOne(const Steps& steps, const Cluster& names, const IsPinne
     });
 }
 
+/// Whether an aside is about the one server that restarts, and not about the cluster.
+bool isOfOneRestart(const Text& aside) {
+    constexpr std::array kSentences{kKeepsHigherTerm, kLedBefore,        kIsFollowerNow,
+                                    kIsVoterUnaware,  kIsLearnerUnaware, kTimerBeginsAgain};
+    return tellsWhatIsKept(aside) || std::count(kSentences.begin(), kSentences.end(), aside.source) > 0;
+}
+
 /// Crashes, pauses or restarts that follow each other quickly are one step.
 Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
     const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
@@ -108,10 +116,7 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned&
         // The first aside of a restart is about that one server.
         const std::vector<Text>& asides = run.back().text.next;
         for (std::size_t i = 0; i < asides.size(); ++i) {
-            if (!tellsWhatIsKept(asides[i]) && asides[i].source != kKeepsHigherTerm && asides[i].source != kLedBefore &&
-                asides[i].source != kIsFollowerNow && asides[i].source != kIsVoterUnaware &&
-                asides[i].source != kIsLearnerUnaware && asides[i].source != kTimerBeginsAgain &&
-                (i > 0 || run.back().commands.empty()))
+            if (!isOfOneRestart(asides[i]) && (i > 0 || run.back().commands.empty()))
                 addSentences(all.text, asides[i]);
         }
         addSentences(all.text, majorityBackBefore(run));
