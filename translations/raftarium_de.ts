@@ -32259,5 +32259,25 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The logs of %1 are still empty.</source>
         <translation>Die Logs von %1 sind noch leer.</translation>
     </message>
+    <message>
+        <source>new elections</source>
+        <translation>neue Wahlen</translation>
+    </message>
+    <message>
+        <source>%1 has missed the election of %3, and lacks %2.</source>
+        <translation>%1 hat die Wahl von %3 verpasst, und ihm fehlt %2.</translation>
+    </message>
+    <message>
+        <source>%1 catches up, and only now learns of the change of members.</source>
+        <translation>%1 holt auf und erfährt erst jetzt von der Änderung der Mitglieder.</translation>
+    </message>
+    <message>
+        <source>%1 takes entries from %2, and only now learns that %2 is a voter.</source>
+        <translation>%1 nimmt Einträge von %2 an und erfährt erst jetzt, dass %2 Wähler ist.</translation>
+    </message>
+    <message>
+        <source>Entry %1: the only voter is %2.</source>
+        <translation>Eintrag %1: Der einzige Wähler ist %2.</translation>
+    </message>
 </context>
 </TS>

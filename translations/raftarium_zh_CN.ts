@@ -32227,5 +32227,25 @@ Click to go to the event that wrote it.</source>
         <source>The logs of %1 are still empty.</source>
         <translation>%1 的日志都还是空的。</translation>
     </message>
+    <message>
+        <source>new elections</source>
+        <translation>多次新的选举</translation>
+    </message>
+    <message>
+        <source>%1 has missed the election of %3, and lacks %2.</source>
+        <translation>%1 错过了 %3 当选的那次选举，并且缺少 %2。</translation>
+    </message>
+    <message>
+        <source>%1 catches up, and only now learns of the change of members.</source>
+        <translation>%1 追上进度，直到现在才得知成员变更。</translation>
+    </message>
+    <message>
+        <source>%1 takes entries from %2, and only now learns that %2 is a voter.</source>
+        <translation>%1 接受 %2 发来的条目，直到现在才得知 %2 是投票成员。</translation>
+    </message>
+    <message>
+        <source>Entry %1: the only voter is %2.</source>
+        <translation>条目 %1：唯一的投票成员是 %2。</translation>
+    </message>
 </context>
 </TS>

@@ -102,18 +102,25 @@ private:
         sayOf(id, sentence);
         StoryStep& step = telling_.steps.back();
         step.commands = missedBy(cluster_, *cluster_.findHost(id));
+        // A paused server has other words for a later term.
+        const ServerId leader = knownLeader(cluster_);
+        const bool missedElection =
+            action_.is<action::Restart>() && leader != 0 &&
+            cluster_.server(leader).persistent.currentTerm > cluster_.server(id).persistent.currentTerm;
         if (!step.commands.empty())
-            addSentences(
-                step.text,
-                {telling_.isSound ? kHasMissed : kLacks,
-                 {nameOf(id),
-                  commandNamesBeside(step.commands, inPlacesOf(step.commands, cluster_.server(id).persistent.log))}});
+            addSentences(step.text, {!telling_.isSound ? kLacks
+                                     : missedElection  ? kHasMissedElection
+                                                       : kHasMissed,
+                                     {nameOf(id),
+                                      commandNamesBeside(step.commands,
+                                                         inPlacesOf(step.commands, cluster_.server(id).persistent.log)),
+                                      missedElection ? nameOf(leader) : ""}});
         else if (telling_.isSound && action_.is<action::Restart>() &&
                  cluster_.server(id).persistent.log.lastIndex() > 0)
             addSentences(step.text, kKeptOnDisk);
         const auto isStopped = [](const Host& host) { return host.stopped; };
         if (step.commands.empty() && action_.is<action::Resume>() && cluster_.server(id).commitIndex > 0 &&
-            knownLeader(cluster_) != 0 && std::any_of(cluster_.hosts().begin(), cluster_.hosts().end(), isStopped))
+            leader != 0 && std::any_of(cluster_.hosts().begin(), cluster_.hosts().end(), isStopped))
             addSentences(step.text, QT_TRANSLATE_NOOP(
                                         "text", "Unlike a crash, a pause loses nothing, not even the commit index."));
         if (telling_.isSound && action_.is<action::Restart>())

@@ -168,7 +168,7 @@ static void tellNoMajority(const Telling& telling, MessageKind request) {
         text, uncountedText(telling.state().configuration.learners.intersection(reachOf(telling.cluster, id, request)),
                             telling.cluster));
     if (hasMissedChange(telling))
-        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 has missed the change of members."), {telling.name()}});
+        addSentences(text, {kHasMissedChange, {telling.name()}});
     if (request == MessageKind::requestVote && telling.cluster.timing().electionTimers == TimerMode::automatic)
         addSentences(text, kRaisesTerm);
     telling.tell(StoryKind::noMajority, std::move(text), serversWith(id, reachOf(telling.cluster, id, request)));

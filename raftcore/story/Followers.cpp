@@ -38,8 +38,10 @@ Followers::Repair& Followers::repairOf(ServerId id) {
 }
 
 void Followers::markBehind(const Host& host) {
+    const ServerState& state = host.server.state();
     if (Repair& repair = repairOf(host.id()); !repair.isBehind && !host.isGuest())
-        repair = {true, host.server.state().persistent.log.lastIndex() + 1};
+        repair = {true, state.persistent.log.lastIndex() + 1,
+                  state.configuration.isVoter(state.id) ? state.configuration.voters : ServerSet()};
 }
 
 static bool endAlike(const Log& one, const Log& other) {
@@ -316,7 +318,17 @@ void Followers::checkCaughtUp(const Telling& telling) {
     // If its log has not changed just now, the entries came from an earlier leader.
     const bool hasChanged = telling.reason(Reason::entriesAppended) || telling.reason(Reason::snapshotInstalled) ||
                             telling.cluster.justDeleted().first > 0;
-    if (!hasChanged || (got.empty() && repair.deleted.empty() && !repair.hasSnapshot))
+    const bool hasNoCommands = got.empty() && repair.deleted.empty() && !repair.hasSnapshot;
+    const Configuration& members = telling.state().configuration;
+    if (hasChanged && hasNoCommands && !repair.voters.empty() && repair.voters != members.voters &&
+        members.outgoing.empty() && telling.state().configurationIndex <= telling.cluster.committed().lastIndex())
+        telling.tellOfHost(
+            StoryKind::caughtUp,
+            repair.voters.contains(leader)
+                ? QT_TRANSLATE_NOOP("text", "%1 catches up, and only now learns of the change of members.")
+                : QT_TRANSLATE_NOOP("text", "%1 takes entries from %2, and only now learns that %2 is a voter."),
+            {telling.cluster.nameOf(leader)});
+    if (!hasChanged || hasNoCommands)
         return;
     Text text(telling.reason(Reason::snapshotInstalled)
                   ? QT_TRANSLATE_NOOP("text", "%1 installs the snapshot, and has caught up.")

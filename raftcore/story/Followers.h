@@ -19,6 +19,8 @@ private:
         bool isBehind = false;
         /// The first index that it lacked.
         Index from = 0;
+        /// The voters as it knew them, if it was one of them.
+        ServerSet voters{};
         std::vector<IndexedEntry> deleted{};
         /// How often the leader has gone back, and the index at which it began.
         std::size_t stepsBack = 0;

@@ -91,8 +91,8 @@ static void tellFailedTransfer(const Telling& telling, const Because& because) {
                        {telling.cluster.nameOf(static_cast<ServerId>(because.values[0])), milliseconds(waited)});
 }
 
-/// A picture shows a server that returns in the role that it believes to have.
-static void tellMissedRole(const Telling& telling, const Configuration& committed) {
+/// A picture shows a server that returns in the role that it believes to have, and among the voters that it knows.
+static void tellMissedChange(const Telling& telling, const Configuration& committed) {
     const ServerState& own = telling.state();
     const bool isPromoted = committed.isVoter(own.id) && own.configuration.learners.contains(own.id);
     const bool isDemoted = committed.learners.contains(own.id) && own.configuration.isVoter(own.id);
@@ -101,11 +101,17 @@ static void tellMissedRole(const Telling& telling, const Configuration& committe
     const bool isBehind = own.configurationIndex == 0 ||
                           (log.has(own.configurationIndex) && own.persistent.log.has(own.configurationIndex) &&
                            log.termAt(own.configurationIndex) == own.persistent.log.termAt(own.configurationIndex));
-    if (!isBehind || (!isPromoted && !isDemoted))
+    // Missed commands are news enough.
+    const bool hasOtherVoters = telling.actionStep()->commands.empty() && committed.outgoing.empty() &&
+                                own.configuration.isVoter(own.id) && own.configuration.voters != committed.voters;
+    if (!isBehind || (!isPromoted && !isDemoted && !hasOtherVoters))
         return;
     std::vector<Text>& asides = telling.actionStep()->text.next;
     std::erase_if(asides, tellsWhatIsKept);
-    asides.insert(asides.begin(), {isPromoted ? kIsVoterUnaware : kIsLearnerUnaware, {telling.name()}});
+    asides.insert(asides.begin(), {isPromoted  ? kIsVoterUnaware
+                                   : isDemoted ? kIsLearnerUnaware
+                                               : kHasMissedChange,
+                                   {telling.name()}});
 }
 
 void Members::observe(const Telling& telling) {
@@ -113,13 +119,13 @@ void Members::observe(const Telling& telling) {
     if (telling.event.action && telling.host)
         nameDifference(telling, telling.reason(Reason::changeRefused) ? telling.state().configuration : committed_);
     // A leader that is the only voter commits an entry as it appends it.
-    const ServerSet learnersBefore = committed_.learners;
+    const ServerSet membersBefore = committed_.members();
     if (telling.cluster.committed().lastIndex() > searched_)
         followCommits(telling);
     if (!telling.host || telling.host->isGuest())
         return;
     if (telling.isSound && telling.actionStep() && telling.event.action->is<action::Restart, action::Resume>())
-        tellMissedRole(telling, committed_);
+        tellMissedChange(telling, committed_);
     if (telling.host->id() == stuckLeader_)
         followStuckChange(telling);
     const Log& log = telling.state().persistent.log;
@@ -127,7 +133,7 @@ void Members::observe(const Telling& telling) {
         const bool isAppended =
             because.reason == Reason::configurationAppended || because.reason == Reason::configurationProposed;
         if (isAppended && log.has(because.values[0]) && log.at(because.values[0]).configuration())
-            tellAppended(telling, *log.at(because.values[0]).configuration(), learnersBefore);
+            tellAppended(telling, *log.at(because.values[0]).configuration(), membersBefore);
         else if (because.reason == Reason::changeRefused)
             telling.tell(StoryKind::configuration,
                          changeRefusalText(telling, static_cast<ChangeRefusal>(because.values[0])),
@@ -209,10 +215,10 @@ void Members::followStuckChange(const Telling& telling) {
                      serversWith(telling.host->id(), telling.state().configuration.members()));
 }
 
-void Members::tellAppended(const Telling& telling, const Configuration& next, const ServerSet& learnersBefore) {
+void Members::tellAppended(const Telling& telling, const Configuration& next, const ServerSet& membersBefore) {
     const Cluster& cluster = telling.cluster;
     const std::string voters = serverNames(next.voters, cluster);
-    const ServerSet learners = next.learners.without(learnersBefore);
+    const ServerSet learners = next.learners.without(membersBefore);
     const bool isInForce = telling.state().configuration == next;
     const bool isStuck = isInForce && isPredictable(cluster) && !mayCommitNewEntries(cluster, telling.host->id());
     const auto* add = telling.event.action ? telling.event.action->as<action::AddServer>() : nullptr;

@@ -42,7 +42,7 @@ public:
     [[nodiscard]] ServerSet removedButRunning(const Cluster& cluster) const;
 
 private:
-    void tellAppended(const Telling& telling, const Configuration& next, const ServerSet& learnersBefore);
+    void tellAppended(const Telling& telling, const Configuration& next, const ServerSet& membersBefore);
     void followCommits(const Telling& telling);
     void followStuckChange(const Telling& telling);
     void tellInheritedChange(const Telling& telling, Index heldBack);

@@ -121,6 +121,7 @@ inline constexpr const char* kIsVoterUnaware =
     QT_TRANSLATE_NOOP("text", "%1 is a voter by now, but does not know that yet.");
 inline constexpr const char* kIsLearnerUnaware =
     QT_TRANSLATE_NOOP("text", "%1 is only a learner by now, but still believes that it votes.");
+inline constexpr const char* kHasMissedChange = QT_TRANSLATE_NOOP("text", "%1 has missed the change of members.");
 inline constexpr const char* kIsTooOldForVote =
     QT_TRANSLATE_NOOP("text", "%1 has missed the change of members, and its log is too old for a vote.");
 inline constexpr const char* kIsOnlyLearner =
@@ -167,6 +168,8 @@ inline constexpr const char* kEndsInOlderTerm =
     QT_TRANSLATE_NOOP("text", "The last term matters more than the length, and its log ends in term %1, not %2.");
 inline constexpr const char* kHasOlderTerm = QT_TRANSLATE_NOOP("text", "Its log ends in term %1, not %2.");
 inline constexpr const char* kHasMissed = QT_TRANSLATE_NOOP("text", "%1 has missed %2.");
+inline constexpr const char* kHasMissedElection =
+    QT_TRANSLATE_NOOP("text", "%1 has missed the election of %3, and lacks %2.");
 inline constexpr const char* kNobodyLeads = QT_TRANSLATE_NOOP("text", "The heartbeats stop, and nobody leads.");
 inline constexpr const char* kOnlyAppends = QT_TRANSLATE_NOOP("text", "%1 appends it, but cannot commit it.");
 inline constexpr const char* kOnlyAppendsSeveral =

@@ -225,7 +225,8 @@ static void addConfigurations(const raft::Cluster& cluster, ExplainedEntries& ex
             const char* sentence =
                 fact.isJoint       ? QT_TRANSLATE_NOOP("text", "Entry %1 is joint: it has the old and the new voters.")
                 : fact.addsLearner ? QT_TRANSLATE_NOOP("text", "Entry %1: %2 without a vote.")
-                                   : QT_TRANSLATE_NOOP("text", "Entry %1: the voters are %2.");
+                : members->voters.size() == 1 ? QT_TRANSLATE_NOOP("text", "Entry %1: the only voter is %2.")
+                                              : QT_TRANSLATE_NOOP("text", "Entry %1: the voters are %2.");
             explained[{index, fact.term}] = {
                 sentence,
                 {raft::number(index),

@@ -76,8 +76,8 @@ Steps withShutdownsAsOne(const Steps& steps, const Cluster& names, const IsPinne
 
 /// Whether an aside is about the one server that restarts, and not about the cluster.
 bool isOfOneRestart(const Text& aside) {
-    constexpr std::array kSentences{kKeepsHigherTerm, kLedBefore,        kIsFollowerNow,
-                                    kIsVoterUnaware,  kIsLearnerUnaware, kTimerBeginsAgain};
+    constexpr std::array kSentences{kKeepsHigherTerm,  kLedBefore,       kIsFollowerNow,   kIsVoterUnaware,
+                                    kIsLearnerUnaware, kHasMissedChange, kTimerBeginsAgain};
     return tellsWhatIsKept(aside) || std::count(kSentences.begin(), kSentences.end(), aside.source) > 0;
 }
 

@@ -249,9 +249,9 @@ Text shortestTextOf(const StoryStep& step) {
 /// What is said in run after run, and what the picture shows anyway.
 static bool isCommonAside(const Text& aside) {
     static constexpr std::array kCommon{
-        kCannotCommit, kHasMissed,    kNobodyLeads,         kOnlyAppends, kCopiesOnlyTo,      kCopiesSeveralOnlyTo,
-        kLacks,        kNotHeld,      kReachesOnly,         kRaisesTerm,  kStillOpen,         kCanStillElect,
-        kSameLogs,     kAsksForVotes, kNeedsBothMajorities, kHasDeleted,  kOnlyAppendsSeveral};
+        kCannotCommit,        kHasMissed, kHasMissedElection, kNobodyLeads,         kOnlyAppends, kCopiesOnlyTo,
+        kCopiesSeveralOnlyTo, kLacks,     kNotHeld,           kReachesOnly,         kRaisesTerm,  kStillOpen,
+        kCanStillElect,       kSameLogs,  kAsksForVotes,      kNeedsBothMajorities, kHasDeleted,  kOnlyAppendsSeveral};
     return tellsMajorityKept(aside) || tellsMajorityBack(aside) || namesOldLeaders(aside) || tellsWhatIsKept(aside) ||
            std::any_of(kCommon.begin(), kCommon.end(), [&aside](const char* each) { return aside.source == each; });
 }
@@ -339,6 +339,11 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     Text text = shortestTextOf(step);
     if (text.empty())
         text = firstSentenceOf(step.text);
+    // The next picture shows the entries that it has got after it has stepped down.
+    for (const Text& each : step.kind == Kind::caughtUp && isAlone ? step.text.next : std::vector<Text>()) {
+        if (each.source == kCatchesUp)
+            addSentences(text, each);
+    }
     const bool hasTwoLeaders =
         isAlone && (next.kind == Kind::committed || next.kind == Kind::command || next.kind == Kind::stuck ||
                     next.kind == Kind::lost || next.kind == Kind::read || next.kind == Kind::configuration ||

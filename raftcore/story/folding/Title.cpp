@@ -143,16 +143,18 @@ static std::vector<std::string> kindsOf(const std::vector<Action>& actions) {
     return kinds;
 }
 
-/// What has come of the actions, in a few words; null if nothing stands out.
-static const char* outcomeOf(const std::vector<StoryStep>& steps) {
+/// What has come of the actions, in a few words; empty if nothing stands out.
+static std::string outcomeOf(const std::vector<StoryStep>& steps) {
     const auto count = [&steps](StoryKind kind) {
         return std::count_if(steps.begin(), steps.end(), [kind](const StoryStep& each) { return each.kind == kind; });
     };
     if (count(StoryKind::lost) > 0)
-        return QT_TRANSLATE_NOOP("text", "a lost command");
-    if (count(StoryKind::leader) > 1)
-        return QT_TRANSLATE_NOOP("text", "a new election");
-    return count(StoryKind::caughtUp) > 0 ? QT_TRANSLATE_NOOP("text", "a catch-up") : nullptr;
+        return asWords(QT_TRANSLATE_NOOP("text", "a lost command"));
+    // The first leader only sets the scene.
+    if (const auto later = count(StoryKind::leader) - 1; later > 0)
+        return asWords(later == 1 ? QT_TRANSLATE_NOOP("text", "a new election")
+                                  : QT_TRANSLATE_NOOP("text", "new elections"));
+    return count(StoryKind::caughtUp) > 0 ? asWords(QT_TRANSLATE_NOOP("text", "a catch-up")) : "";
 }
 
 Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
@@ -170,9 +172,9 @@ Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
     if (words.empty())
         return {};
     // "A handover and a new election" would name one thing twice.
-    if (const char* outcome = outcomeOf(steps);
-        outcome && words.size() == 1 && std::none_of(actions.begin(), actions.end(), isOf<action::Transfer>))
-        words.push_back(asWords(outcome));
+    if (const std::string outcome = outcomeOf(steps);
+        !outcome.empty() && words.size() == 1 && std::none_of(actions.begin(), actions.end(), isOf<action::Transfer>))
+        words.push_back(outcome);
     //: Before a list such as "a partition and 2 crashes"
     return {QT_TRANSLATE_NOOP("text", "Raft, step by step: %1"), {story::enumerated(words)}};
 }

@@ -199,4 +199,40 @@ TEST_F(RuleScenes, ARemovedServerIsNotMissedWhileNobodyLeads) {
     EXPECT_FALSE(has(textsOfGif(), "repairs")) << raft::listOf(textsOfGif(), "\n");
 }
 
+TEST_F(RuleScenes, TwoPausedLeadersAreToldWithBothElectionsAndTheCatchUp) {
+    act(R"({"at": 347.9, "do": "pause", "server": 3}, )" + write(1114, "x=2") +
+            R"(, {"at": 1404.3, "do": "pause", "server": 1},
+           {"at": 1456.2, "do": "resume", "server": 3}, {"at": 1886.3, "do": "resume", "server": 1})",
+        255);
+    EXPECT_EQ(source_->title(), "Raft, step by step: 2 pauses and new elections");
+    EXPECT_TRUE(has(texts(), "and steps down. It catches up: it gets x=2.")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(RuleScenes, AServerThatRestartsIsSaidToHaveMissedAnElection) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"at": 400, "do": "timeout", "server": 2}, )" + write(500, "x=1") +
+            R"(, {"at": 700, "do": "restart", "server": 1})",
+        80);
+    EXPECT_EQ(stepWith("S1 restarts").text, "S1 restarts. It has missed the election of S2, and lacks x=1.");
+}
+
+TEST_F(RuleScenes, AServerThatHasMissedOnlyAChangeIsSaidToCatchUp) {
+    const std::string change = R"({"at": 316, "do": "stop", "server": 1},
+        {"at": 401, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "learners": [], "method": "joint"}, )";
+    const std::string restart = R"({"at": 1008, "do": "restart", "server": 1})";
+    const std::string options = R"({"jointConsensus": true, "leadershipTransfer": true})";
+    act(change + restart, 200, 3, options);
+    EXPECT_EQ(stepWith("S1 restarts").text, "S1 restarts. It has missed the change of members.");
+    expectEverywhere("S1 catches up, and only now learns of the change of members.");
+    act(change + R"({"at": 786, "do": "transfer", "to": 4}, )" + restart, 200, 3, options);
+    expectEverywhere("takes entries from S4, and only now learns that S4 is a voter.");
+}
+
+TEST_F(RuleScenes, AVoterThatBecomesALearnerIsNotSaidToJoin) {
+    act(R"({"at": 405, "do": "changeConfiguration", "voters": [2, 3], "learners": [1], "method": "joint"},
+           {"at": 813, "do": "changeConfiguration", "voters": [3], "learners": [1, 2], "method": "joint"})",
+        130, 3, R"({"jointConsensus": true})");
+    expectEverywhere("S3 is the only voter.");
+    EXPECT_FALSE(has(texts(), "joins")) << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium

@@ -669,7 +669,9 @@ std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number
                 side.running < side.voters && side.allOutgoing == 0 ? running : count};
     if (side.couldDecide)
         return {words.say(QT_TRANSLATE_NOOP("text", "no majority")),
-                words.say({QT_TRANSLATE_NOOP("text", "only %1 running"), {std::to_string(side.running)}})};
+                side.running == 0
+                    ? running
+                    : words.say({QT_TRANSLATE_NOOP("text", "only %1 running"), {std::to_string(side.running)}})};
     const bool isMinority = side.voters * 2 < side.all && side.outgoing * 2 <= side.allOutgoing;
     return {words.say(isMinority ? QT_TRANSLATE_NOOP("text", "minority") : QT_TRANSLATE_NOOP("text", "no majority")),
             count};
