@@ -272,6 +272,11 @@ static bool isOutsider(const Cluster& cluster, ServerId id) {
     return isKnown;
 }
 
+/// Whether the leader has this server as a learner, and not also as a voter of the configuration that it is leaving.
+static bool isOnlyLearner(const Cluster& cluster, ServerId id) {
+    return learnersOf(cluster).contains(id) && !cluster.server(cluster.leader()).configuration.isVoter(id);
+}
+
 /// A leader that was out of reach stays only because nobody has timed out meanwhile.
 static Text backInTimeText(const Telling& telling, Prospect now) {
     const Cluster& cluster = telling.cluster;
@@ -432,8 +437,7 @@ void Narrator::observeAction(const Telling& telling) {
         const bool enablesElection = step->text.source == kJoinsSides && now == Prospect::leaderLacksMajority &&
                                      explaining::mayElect(telling.cluster);
         if (isHarmless && telling.event.action->is<action::Stop, action::Pause>() &&
-            learnersOf(telling.cluster).contains(step->servers.front()) &&
-            !telling.cluster.server(telling.cluster.leader()).configuration.isVoter(step->servers.front()))
+            isOnlyLearner(telling.cluster, step->servers.front()))
             return addSentences(step->text, {kIsOnlyLearner, {step->text.arguments.front()}});
         addSentences(step->text, enablesElection ? kCanElectAgain : prospectText(telling.cluster, now, prospect_));
         if (now == Prospect::leaderLacksMajority && step->text.source == kSplitsIntoGroups &&
