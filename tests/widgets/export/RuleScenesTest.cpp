@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/widgets/export/ActedScenes.h"
+#include "tests/widgets/export/RandomScene.h"
 
 // Scenes whose point is a single rule. Their texts have to name it, and little else.
 
@@ -233,6 +234,18 @@ TEST_F(RuleScenes, AVoterThatBecomesALearnerIsNotSaidToJoin) {
         130, 3, R"({"jointConsensus": true})");
     expectEverywhere("S3 is the only voter.");
     EXPECT_FALSE(has(texts(), "joins")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(RuleScenes, WordsAboutAPassingStateDoNotStayAboveTheNextText) {
+    int passing = 0;
+    for (std::uint32_t seed = 1; seed <= 60; ++seed) {
+        open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
+        for (const scene::VideoScript video = gif(); const scene::SheetText& text : video.texts) {
+            passing += text.main.ends_with("still empty.") ? 1 : 0;
+            EXPECT_FALSE(has({text.before}, "still empty")) << "seed " << seed << ": " << text.whole();
+        }
+    }
+    EXPECT_GT(passing, 0);
 }
 
 } // namespace raftarium

@@ -216,13 +216,15 @@ private:
         // An author's words may only be true in the end, so those before them are the program's. A leader's stepping
         // down is a part of the text that the author has replaced.
         std::string before;
+        std::string listed;
         bool isShown = false;
         for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
             const std::string earlier = step.isReworded ? "" : before;
             if (!each.brief.empty() && step.has(Cut::aside) && !beats_.empty()) {
                 // These words are about a state that passes, so they do not stay above the step's own.
-                beats_.push_back(
-                    {each.events, {each.brief}, ends_.at(each.events), beats_.back().text.main == each.brief});
+                const bool goesOn = beats_.back().text.main == each.brief;
+                beats_.push_back({each.events, {each.brief}, ends_.at(each.events), goesOn});
+                listed = goesOn ? listed : raft::sideBySide(listed, each.brief);
             } else if (each.isAside && step.has(Cut::aside) && !beats_.empty()) {
                 beats_.back().until = std::min(beats_.back().until, each.events - 1);
             } else if (each.text == text || (step.isReworded && each.text == step.parts.stepDown)) {
@@ -231,13 +233,14 @@ private:
             } else {
                 beats_.push_back({each.events, {each.text, {}, earlier}, ends_.at(each.events)});
                 before = raft::sideBySide(before, each.text);
+                listed = raft::sideBySide(listed, each.text);
                 if (text.starts_with(each.text))
                     text.erase(0, text.find_first_not_of(' ', each.text.size()));
             }
         }
         beats_.push_back(
             {step.events, {text, step.text.below, step.isReworded ? "" : before}, ends_.at(step.events), isShown});
-        step.text.before = std::move(before);
+        step.text.before = std::move(listed);
         told_.push_back(std::move(step));
     }
 
