@@ -30777,10 +30777,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hatte %2 noch nicht committet.</translation>
     </message>
     <message>
-        <source>A majority holds %2, but their answers do not reach %1. So it is not committed.</source>
-        <translation>Eine Mehrheit hat %2, aber ihre Antworten erreichen %1 nicht. Deshalb ist es nicht committet.</translation>
-    </message>
-    <message>
         <source>PreVote: a server asks before it begins a new term</source>
         <translation>PreVote: Ein Server fragt, bevor er einen neuen Term beginnt</translation>
     </message>
@@ -32278,6 +32274,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Entry %1: the only voter is %2.</source>
         <translation>Eintrag %1: Der einzige Wähler ist %2.</translation>
+    </message>
+    <message>
+        <source>The newer %1 stay in the log.</source>
+        <translation>Die neueren %1 bleiben im Log.</translation>
+    </message>
+    <message>
+        <source>A majority holds %2, but too few answers reach %1. So it is not committed.</source>
+        <translation>Eine Mehrheit hat %2, aber zu wenige Antworten erreichen %1. Deshalb ist es nicht committet.</translation>
+    </message>
+    <message>
+        <source>The network splits into two halves.</source>
+        <translation>Das Netz zerfällt in zwei Hälften.</translation>
     </message>
 </context>
 </TS>

@@ -30745,10 +30745,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 还没有提交 %2。</translation>
     </message>
     <message>
-        <source>A majority holds %2, but their answers do not reach %1. So it is not committed.</source>
-        <translation>多数派持有 %2，但它们的回复到不了 %1。所以它没有被提交。</translation>
-    </message>
-    <message>
         <source>PreVote: a server asks before it begins a new term</source>
         <translation>PreVote：服务器先询问，再开始新任期</translation>
     </message>
@@ -32246,6 +32242,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Entry %1: the only voter is %2.</source>
         <translation>条目 %1：唯一的投票成员是 %2。</translation>
+    </message>
+    <message>
+        <source>The newer %1 stay in the log.</source>
+        <translation>较新的 %1 仍留在日志中。</translation>
+    </message>
+    <message>
+        <source>A majority holds %2, but too few answers reach %1. So it is not committed.</source>
+        <translation>多数派持有 %2，但到达 %1 的回复太少。所以它没有被提交。</translation>
+    </message>
+    <message>
+        <source>The network splits into two halves.</source>
+        <translation>网络分裂成两半。</translation>
     </message>
 </context>
 </TS>

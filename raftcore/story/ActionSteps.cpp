@@ -218,8 +218,10 @@ private:
             add(group);
         }
         add(ServerSet(rest));
+        const bool isEven = sides.size() == 2 && sides[0].size() == sides[1].size() && sides[0].size() > 1;
         if (sides.size() == 2)
-            return say({kCutsOff, {serverNames(sides[sides[0].size() < sides[1].size() ? 0 : 1], cluster_)}},
+            return say({isEven ? kSplitsInHalves : kCutsOff,
+                        {serverNames(sides[sides[0].size() < sides[1].size() ? 0 : 1], cluster_)}},
                        serversWith(0, cluster_.servers()));
         std::vector<std::string> groups;
         groups.reserve(sides.size());

@@ -304,9 +304,18 @@ void Commands::tellUnheard(const Telling& telling, const IndexedEntry& command, 
     if (leader == 0 || cluster.server(leader).persistent.currentTerm != command.entry.term ||
         !cluster.server(leader).configuration.isMajority(open.holders))
         return;
+    ServerSet unheard;
+    for (const Host& host : cluster.hosts()) {
+        if (host.isActive() && host.id() != leader &&
+            explaining::passes(cluster, MessageKind::appendEntries, leader, host.id()) &&
+            !explaining::passes(cluster, MessageKind::appendEntriesReply, host.id(), leader))
+            unheard.insert(host.id());
+    }
+    // The picture should show an answer that gets lost, if one is still to come.
+    if (!unheard.contains(telling.host->id()) && !unheard.without(open.holders).empty())
+        return;
     open.isStuck = false;
-    if (isPredictable(cluster) && command.index > cluster.committed().lastIndex() &&
-        !explaining::passes(cluster, MessageKind::appendEntriesReply, telling.host->id(), leader) &&
+    if (isPredictable(cluster) && command.index > cluster.committed().lastIndex() && !unheard.empty() &&
         !mayCommitNewEntries(cluster, leader))
         telling.tell(StoryKind::stuck, {kHeldUnheard, {cluster.nameOf(leader), commandNames({command})}},
                      serversWith(leader, open.holders), {command});

@@ -57,13 +57,19 @@ Text textOf(const char* sentence, const Telling& telling) {
     return {sentence, {telling.name(), telling.sender() == 0 ? "" : telling.cluster.nameOf(telling.sender())}};
 }
 
-/// Names the last command in the log of the event's server, if it comes after these. They could seem to cut it off.
+/// Names the commands in the log of the event's server that come after these. They could seem to be cut off.
 Text newerEntryText(const Telling& telling, const std::vector<IndexedEntry>& carried) {
     const Log& log = telling.state().persistent.log;
-    const Index last = log.lastIndex();
-    if (carried.empty() || last <= carried.back().index || !log.has(last) || !log.at(last).command())
+    std::vector<IndexedEntry> newer;
+    for (Index index = log.lastIndex(); !carried.empty() && index > carried.back().index && log.has(index); --index) {
+        if (log.at(index).command())
+            newer.push_back({index, log.at(index)});
+    }
+    if (newer.empty())
         return {};
-    return {QT_TRANSLATE_NOOP("text", "The newer %1 stays in the log."), {commandNames({{last, log.at(last)}})}};
+    std::reverse(newer.begin(), newer.end());
+    return counted(newer.size(), QT_TRANSLATE_NOOP("text", "The newer %1 stays in the log."),
+                   QT_TRANSLATE_NOOP("text", "The newer %1 stay in the log."), {commandNames(newer)});
 }
 
 /// Why a timeout by hand has no effect; null if it has one.
@@ -115,7 +121,9 @@ bool Details::tellOvertaken(const Telling& telling) {
                !carried.empty() &&
                !holdsEntry(telling.state().persistent.log, carried.back().index, carried.back().entry.term);
     };
-    if (!telling.reason(Reason::appendRefusedOldTerm))
+    // What a crashed leader has left under way is there by chance.
+    if (const Host* host = telling.cluster.findHost(message.from);
+        !telling.reason(Reason::appendRefusedOldTerm) || !host || host->stopped)
         return false;
     if (isLacked(*telling.event.message) && overtaken_.emplace(message.from, message.to).second)
         telling.tell(

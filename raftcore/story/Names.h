@@ -34,6 +34,8 @@ inline constexpr const char* kAnAnswer = QT_TRANSLATE_NOOP("text", "An answer");
 inline constexpr const char* kCutsOff = QT_TRANSLATE_NOOP("text", "The network splits, and cuts off %1.");
 inline constexpr const char* kTransferTimesOut =
     QT_TRANSLATE_NOOP("text", "%2 has not taken over within %3 ms, so %1 gives up the transfer, and goes on leading.");
+/// Has one half as its argument, since it becomes the next sentence if the network was divided before.
+inline constexpr const char* kSplitsInHalves = QT_TRANSLATE_NOOP("text", "The network splits into two halves.");
 inline constexpr const char* kNowCutsOff = QT_TRANSLATE_NOOP("text", "The network changes, and now cuts off %1.");
 inline constexpr const char* kSplitsIntoGroups = QT_TRANSLATE_NOOP("text", "The network splits into the groups %1.");
 inline constexpr const char* kJoinsSides = QT_TRANSLATE_NOOP("text", "The network changes, and joins %1 on one side.");
@@ -191,7 +193,7 @@ inline constexpr const char* kHearsOnly = QT_TRANSLATE_NOOP("text", "%1 can coun
 inline constexpr const char* kHeldUnknown =
     QT_TRANSLATE_NOOP("text", "A majority holds %2, but %1 does not know that, and cannot commit yet.");
 inline constexpr const char* kHeldUnheard =
-    QT_TRANSLATE_NOOP("text", "A majority holds %2, but their answers do not reach %1. So it is not committed.");
+    QT_TRANSLATE_NOOP("text", "A majority holds %2, but too few answers reach %1. So it is not committed.");
 inline constexpr const char* kCannotCommit =
     //: %2 is a number, and %3 a number with its noun: "3 servers" or "3 voters"
     QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 it cannot commit.");
@@ -250,6 +252,10 @@ inline bool tellsMajorityKept(const Text& sentence) {
 inline bool tellsMajorityBack(const Text& sentence) {
     return sentence.source == kReachesAgain || sentence.source == kReachesBothAgain ||
            sentence.source == kReachesAgainInShort || sentence.source == kCanElectAgain;
+}
+
+inline bool splitsInTwo(const Text& sentence) {
+    return sentence.source == kCutsOff || sentence.source == kSplitsInHalves;
 }
 
 inline bool tellsUncounted(const Text& sentence) {

@@ -403,7 +403,7 @@ void Narrator::observeAction(const Telling& telling) {
         return;
     if (!joined.empty() && telling.event.action->is<action::Partition>())
         step->text = {kJoinsSides, {serverNames(joined, telling.cluster)}};
-    else if (step->text.source == kCutsOff && wasDivided)
+    else if (splitsInTwo(step->text) && wasDivided)
         step->text.source = kNowCutsOff;
     // The sides are those of an earlier moment if this action has changed no link.
     if (telling.event.action->is<action::Partition>() && changedAt_ == telling.event.record.time)

@@ -184,8 +184,8 @@ struct LogColumns {
         for (raft::Index index = std::max(first, log.baseIndex() + 1); index <= log.lastIndex(); ++index) {
             const raft::Term term = log.termAt(index);
             sketch.show(scene::entryId(host.id(), index));
-            scene::drawEntry(sketch, cellAt(index, y),
-                             {index, term, scene::entryState(state, cluster.committed(), index)}, {}, {font.size});
+            scene::drawEntry(sketch, cellAt(index, y), {index, term, scene::entryState(state, cluster, index)}, {},
+                             {font.size});
             if (!heldBefore(before.findHost(host.id()), index, term))
                 sketch.box(cellAt(index, y).grown(1.75 * scale), 5 * scale, {}, {sketch.theme().ink, 1.3 * scale, {}});
         }
@@ -249,6 +249,7 @@ scene::Picture smallStage(const StepMoments& moments, std::size_t number, std::v
     const scene::Division division = scene::divisionOf(facts, layout, frame.options, canvas.size);
     scene::drawDivision(sketch, division, layout, canvas.size);
     scene::drawLinks(sketch, facts, layout, division);
+    scene::drawOneWayCuts(sketch, facts, layout);
     for (std::size_t i = 0; i < facts.servers.size(); ++i) {
         // No timer runs during a search.
         if (facts.servers[i].timer != scene::TimerKind::leading)

@@ -214,7 +214,7 @@ Steps withCutsAsOne(const Steps& steps, const Cluster& names, const IsPinned& is
 
 bool isPartition(const StoryStep& step) {
     const Text& text = step.text;
-    return text.source == kCutsOff || text.source == kNowCutsOff || text.source == kSplitsIntoGroups ||
+    return splitsInTwo(text) || text.source == kNowCutsOff || text.source == kSplitsIntoGroups ||
            text.source == kJoinsSides;
 }
 
@@ -227,7 +227,7 @@ Steps withMovedPartitions(const Steps& steps, const IsPinned& isPinned) {
     };
     return mergedRuns(steps, continues, [](StepRun run) {
         StoryStep moved = run.back();
-        if (moved.text.source == kCutsOff)
+        if (splitsInTwo(moved.text))
             moved.text.source = kNowCutsOff;
         return moved;
     });

@@ -555,6 +555,9 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     if (steps.empty() || (steps.back().kind != Kind::standing && steps.back().kind != Kind::caughtUp) ||
         knownLeader(end) == 0 || !isPredictable(end))
         return {};
+    // It would seem to be about the command that a follower has just got.
+    if (!steps.back().commands.empty() && steps.back().commands.back().index > end.committed().lastIndex())
+        return {};
     const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
     // Nobody doubts that after a handover.
     const auto handovers =

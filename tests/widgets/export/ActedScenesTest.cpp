@@ -118,7 +118,7 @@ TEST_F(ActedScenes, AClipBeginsWithItsOwnCommand) {
 
 TEST_F(ActedScenes, BlockedAnswersAreToldAndSeenToGetLost) {
     actDeafLeader();
-    const scene::FigureArrow arrow = arrowsOfStep("their answers do not reach S3").front();
+    const scene::FigureArrow arrow = arrowsOfStep("too few answers reach S3").front();
     EXPECT_TRUE(arrow.isLost && arrow.message.message->isReply());
 }
 

@@ -144,7 +144,7 @@ TEST_F(StepsOfExports, ALeaderThatHearsNoAnswersIsSeenToStall) {
             {"at": 200, "do": "submit", "server": 3, "command": "set x 2"}], "ends": {"main": 60}})")
              .value());
     EXPECT_TRUE(has(texts(), "Messages from S1 and S2 no longer get to S3."));
-    EXPECT_TRUE(has(texts(), "A majority holds x=2, but their answers do not reach S3."));
+    EXPECT_TRUE(has(texts(), "A majority holds x=2, but too few answers reach S3."));
 }
 
 TEST_F(StepsOfExports, AFigureNamesTheActionsThatItHasNoPanelFor) {

@@ -39,6 +39,10 @@ bool isBeat(const raft::Message& message) {
     return reply != nullptr && reply->success && reply->matchIndex == reply->prevLogIndex;
 }
 
+bool isCutOneWay(const raft::Network& network, raft::ServerId from, raft::ServerId to) {
+    return network.isCut(from, to) && !network.isCut(to, from);
+}
+
 MessageFact messageFact(const raft::InFlight& flight, raft::Time time) {
     const raft::Message& message = *flight.message;
     MessageFact fact;

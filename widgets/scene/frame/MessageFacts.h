@@ -50,6 +50,8 @@ struct MessageFact {
     bool isVote = false;
     /// In a figure, whether its arrow ends in a cross.
     bool isLost = false;
+    /// Its link is cut in its direction only. If it is lost, the sign of that cut takes the place of the cross.
+    bool meetsOneWayCut = false;
     /// In a video, how far it has come towards the broken link that loses it in no time, from 0 to 1.
     std::optional<double> towardsLoss{};
 
@@ -69,6 +71,8 @@ struct LossFact {
 
 /// Whether it is a heartbeat, or a reply that only confirms one.
 bool isBeat(const raft::Message& message);
+
+bool isCutOneWay(const raft::Network& network, raft::ServerId from, raft::ServerId to);
 
 /// The message as the stage shows it at `time`.
 MessageFact messageFact(const raft::InFlight& flight, raft::Time time);

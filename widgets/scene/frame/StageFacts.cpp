@@ -58,8 +58,8 @@ void readTail(const raft::Host& host, const Frame& frame, ServerFact& fact) {
     fact.snapshotIndex = base;
     fact.snapshotTerm = log.baseTerm();
     for (raft::Index index = first; index <= last; ++index)
-        fact.tail.push_back(entryFact(cluster, index, log.at(index),
-                                      shownState(entryState(state, cluster.committed(), index), frame.options)));
+        fact.tail.push_back(
+            entryFact(cluster, index, log.at(index), shownState(entryState(state, cluster, index), frame.options)));
 }
 
 /// The longest write time on a slow disk; 0 if the disk is not slow.
@@ -491,6 +491,18 @@ EntryState entryState(const raft::ServerState& server, const raft::Log& committe
     return isSafe ? EntryState::committed : EntryState::uncommitted;
 }
 
+EntryState entryState(const raft::ServerState& server, const raft::Cluster& cluster, raft::Index index) {
+    const EntryState state = entryState(server, cluster.committed(), index);
+    if (state != EntryState::uncommitted || index > cluster.committed().lastIndex())
+        return state;
+    const auto hasCommittedIt = [&](const raft::Host& host) {
+        const raft::ServerState& other = host.server.state();
+        return index <= other.commitIndex && other.persistent.log.has(index) &&
+               other.persistent.log.termAt(index) == server.persistent.log.termAt(index);
+    };
+    return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), hasCommittedIt) ? EntryState::committed : state;
+}
+
 EntryState shownState(EntryState state, const ViewOptions& options) {
     return state == EntryState::applied && !options.showsApplied ? EntryState::known : state;
 }
@@ -558,6 +570,8 @@ StageFacts factsOf(const Frame& frame) {
     facts.manualTimers = cluster.timing().electionTimers == raft::TimerMode::manual;
     facts.quiet = cluster.isQuiet();
     readMessages(frame, time, facts);
+    for (MessageFact& each : facts.messages)
+        each.meetsOneWayCut = !each.isClients && isCutOneWay(cluster.network(), each.from, each.to);
     readLosses(frame, facts);
     readLinks(cluster, facts);
     readSides(cluster, facts);

@@ -312,6 +312,8 @@ std::vector<LostFact> lostFacts(const Frame& frame);
 /// The progress of the entry at `index` of a server's log, which must hold it. `committed` is the cluster's committed
 /// log.
 EntryState entryState(const raft::ServerState& server, const raft::Log& committed, raft::Index index);
+/// The same, but also right after a broken rule, when servers have committed different entries at one index.
+EntryState entryState(const raft::ServerState& server, const raft::Cluster& cluster, raft::Index index);
 /// The look that a picture gives to a state.
 EntryState shownState(EntryState state, const ViewOptions& options);
 

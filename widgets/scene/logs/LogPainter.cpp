@@ -105,10 +105,10 @@ void LogPainter::drawCell(const raft::ServerState& server, raft::Index index, do
     const Id id = entryId(server.id, index);
     cells_.show(id);
     const bool isWhole = seen.width > whole.width - 0.5 && seen.height > whole.height - 0.5;
-    drawEntry(cells_, seen,
-              entryFact(frame_.cluster, index, entry,
-                        shownState(entryState(server, *logs_.committed, index), frame_.options)),
-              shortCommand(entry), isWhole ? geometry_.fonts : CellFonts());
+    drawEntry(
+        cells_, seen,
+        entryFact(frame_.cluster, index, entry, shownState(entryState(server, frame_.cluster, index), frame_.options)),
+        shortCommand(entry), isWhole ? geometry_.fonts : CellFonts());
     addPart(id, seen);
 }
 

@@ -43,8 +43,10 @@ void FrameWriter::addSamples() {
             continue;
         MessageFact fact = messageFact(flight, cluster.now());
         fact.isLost = getsLost(flight, timeline_.history(), cluster.eventCount());
+        fact.meetsOneWayCut = !fact.isClients && isCutOneWay(cluster.network(), fact.from, fact.to);
         const auto isAlike = [&fact](const MessageFact& each) {
-            return each.shape == fact.shape && each.isVote == fact.isVote && each.isLost == fact.isLost;
+            return each.shape == fact.shape && each.isVote == fact.isVote && each.isLost == fact.isLost &&
+                   each.meetsOneWayCut == fact.meetsOneWayCut;
         };
         if (std::none_of(script_.samples.begin(), script_.samples.end(), isAlike))
             script_.samples.push_back(std::move(fact));

@@ -84,12 +84,7 @@ struct LinkGlyph {
         const double reach = signReach(layout);
         const Point along = unit(line.to - line.from) * (up ? 1.0 : -1.0);
         const Point bar = line.at(place) + along * std::min(reach * 1.5, line.length() * 0.1);
-        const Point head = bar - along * reach;
-        const Stroke stroke = trouble(sketch);
-        sketch.line(bar - turned(along) * (1.3 * reach), bar + turned(along) * (1.3 * reach), stroke);
-        sketch.line(head - along * (reach * 3), head, stroke);
-        const Point aside = turned(along) * (reach * 0.8);
-        sketch.polyline({head - along * reach + aside, head, head - along * reach - aside}, stroke);
+        drawOneWaySign(sketch, bar, along * reach, trouble(sketch));
     }
 
     /// Draws a bar across the link near the sender, with a small cross: some kind of message is blocked.
@@ -117,8 +112,6 @@ struct LinkGlyph {
         if (layout.rows && isIdle && !slow && !link.up.cut && !link.down.cut)
             return;
         drawRoute(sketch, line, stroke);
-        if (link.up.cut || link.down.cut)
-            drawOneWayBreak(sketch, link.up.cut);
         if (isIdle)
             return;
         if (link.up.blocked && !link.up.cut)
@@ -137,6 +130,13 @@ void drawRoute(Sketch& sketch, const Route& route, Stroke stroke) {
         sketch.polyline({route.from, *route.via, route.to}, stroke);
     else
         sketch.line(route.from, route.to, stroke);
+}
+
+void drawOneWaySign(Sketch& sketch, Point bar, Point step, const Stroke& stroke) {
+    const Point head = bar - step;
+    sketch.line(bar - turned(step) * 1.3, bar + turned(step) * 1.3, stroke);
+    sketch.line(head - step * 3, head, stroke);
+    sketch.polyline({head - step + turned(step) * 0.8, head, head - step - turned(step) * 0.8}, stroke);
 }
 
 bool drawsPlainLinks(const StageFacts& facts) { return facts.servers.size() <= kMostWithLinks; }
@@ -201,15 +201,40 @@ void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layou
         drawBusyLanes(sketch, facts, layout);
 }
 
-std::vector<Rect> placesOfOneWayCuts(const StageFacts& facts, const StageLayout& layout) {
+static std::vector<LinkGlyph> oneWayCuts(const StageFacts& facts, const StageLayout& layout) {
     std::vector<Point> signs;
-    std::vector<Rect> places;
+    std::vector<LinkGlyph> cuts;
     for (const LinkFact& link : facts.links) {
+        if (facts.sideOf(link.low) != facts.sideOf(link.high))
+            continue;
         const Route line = linkLine(layout, link.low, link.high);
-        signs.push_back(line.at(freePlace(line, layout, signs)));
+        const double place = freePlace(line, layout, signs);
+        signs.push_back(line.at(place));
         if (link.up.cut != link.down.cut)
-            places.push_back(around(signs.back(), 4 * signReach(layout), 4 * signReach(layout)));
+            cuts.push_back({link, line, layout, place, false, false});
     }
+    return cuts;
+}
+
+void drawOneWayCuts(Sketch& sketch, const StageFacts& facts, const StageLayout& layout) {
+    for (const LinkGlyph& cut : oneWayCuts(facts, layout)) {
+        sketch.show(linkId(cut.link.low, cut.link.high));
+        cut.drawOneWayBreak(sketch, cut.link.up.cut);
+    }
+}
+
+double partBeforeOneWayCut(const MessageFact& message, const StageFacts& facts, const StageLayout& layout) {
+    for (const LinkGlyph& cut : oneWayCuts(facts, layout)) {
+        if (linkId(cut.link.low, cut.link.high) == linkId(message.from, message.to))
+            return message.from == cut.link.low ? cut.place : 1 - cut.place;
+    }
+    return 0.5;
+}
+
+std::vector<Rect> placesOfOneWayCuts(const StageFacts& facts, const StageLayout& layout) {
+    std::vector<Rect> places;
+    for (const LinkGlyph& cut : oneWayCuts(facts, layout))
+        places.push_back(around(cut.line.at(cut.place), 4 * signReach(layout), 4 * signReach(layout)));
     return places;
 }
 

@@ -16,6 +16,14 @@ Route linkLine(const StageLayout& layout, raft::ServerId low, raft::ServerId hig
 /// cross, on the line between the sides if that crosses it.
 void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layout, const Division& division);
 
+/// Draws the signs of links that are cut in one direction. They belong above the arrows that pass the other way.
+void drawOneWayCuts(Sketch& sketch, const StageFacts& facts, const StageLayout& layout);
+
+/// An arrow that leads up to a bar. `step` points the same way, and is a quarter of the sign's length.
+void drawOneWaySign(Sketch& sketch, Point bar, Point step, const Stroke& stroke);
+/// How much of its way a message gets before the sign of such a link, from 0 to 1.
+double partBeforeOneWayCut(const MessageFact& message, const StageFacts& facts, const StageLayout& layout);
+
 /// Where the signs of links that are cut in one direction stand. Messages that pass the other way would hide them.
 std::vector<Rect> placesOfOneWayCuts(const StageFacts& facts, const StageLayout& layout);
 

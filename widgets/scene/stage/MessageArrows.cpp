@@ -2,6 +2,7 @@
 #include "widgets/scene/stage/MessageArrows.h"
 
 #include "widgets/scene/stage/Lanes.h"
+#include "widgets/scene/stage/LinkGlyph.h"
 
 #include <algorithm>
 
@@ -93,6 +94,8 @@ double lengthUntilLost(const ArrowLine& line, const MessageFact& message, const 
             length -= 1;
         return length;
     }
+    if (message.meetsOneWayCut)
+        return partBeforeOneWayCut(message, facts, layout) * whole;
     // In rows, the sign of a cut is in the middle of its lane.
     return (layout.rows && isWayBroken(message, facts) ? 0.5 : kLostAfter) * whole;
 }
@@ -264,7 +267,8 @@ void drawBrokenLane(Sketch& sketch, const MessageFact& message, const StageFacts
     const ArrowLine line = beginningOf(whole, lengthUntilLost(whole, message, facts, layout));
     sketch.show(linkId(message.from, message.to));
     sketch.polyline(line, {color, 1.3 * layout.sizes.texts.unit, {}});
-    sketch.cross(line.back(), head, {sketch.theme().danger, head / 2, {}});
+    if (!message.meetsOneWayCut)
+        sketch.cross(line.back(), head, {sketch.theme().danger, head / 2, {}});
 }
 
 void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const StageLayout& layout) {
@@ -276,6 +280,8 @@ void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const Sta
         const Point tip = line.back();
         sketch.show(linkId(fact->from, fact->to));
         sketch.polyline(fact->isLost ? line : beginningOf(line, lengthOfArrow(line) - head), {color, width, {}});
+        if (fact->isLost && fact->meetsOneWayCut)
+            continue;
         if (fact->isLost) {
             sketch.show({Subject::loss, 0, 0, fact->id});
             sketch.cross(tip, head, {theme.danger, 1.3 * width, {}});

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/stage/MessageKey.h"
 
+#include "widgets/scene/stage/LinkGlyph.h"
+
 namespace scene {
 
 /// The width of a sample with the gap after it, and the height of a line, relative to a message.
@@ -9,7 +11,8 @@ static constexpr double kKeyLine = 1.04;
 
 static raft::Text kindOf(const MessageFact& message) {
     if (message.isLost)
-        return QT_TRANSLATE_NOOP("text", "lost message");
+        return message.meetsOneWayCut ? QT_TRANSLATE_NOOP("text", "cut in this direction")
+                                      : QT_TRANSLATE_NOOP("text", "lost message");
     switch (message.shape) {
     case MessageShape::requestVote:
         return "RequestVote";
@@ -76,7 +79,10 @@ void MessageKey::draw(Sketch& sketch, const Rect& place) const {
             return;
         const Point left{next.x, next.center().y};
         const Point center = left + Point{0.58 * glyph_, 0};
-        if (item.sample.isLost)
+        if (item.sample.isLost && item.sample.meetsOneWayCut)
+            drawOneWaySign(sketch, center + Point{0.4 * glyph_, 0}, {0.2 * glyph_, 0},
+                           {sketch.theme().danger, 0.09 * glyph_, {}});
+        else if (item.sample.isLost)
             sketch.cross(center, 0.25 * glyph_, {sketch.theme().danger, 0.12 * glyph_, {}});
         else
             drawMessage(sketch, item.sample, {center, 0, glyph_, font_.size, glyph_});

@@ -160,7 +160,7 @@ private:
         return std::any_of(logs_.servers.begin(), logs_.servers.end(), [&](const auto& server) {
             const raft::Log& log = server->persistent.log;
             const raft::Index last = std::min(committed, log.lastIndex());
-            return log.has(last) && entryState(*server, *logs_.committed, last) == EntryState::uncommitted;
+            return log.has(last) && entryState(*server, frame_.cluster, last) == EntryState::uncommitted;
         });
     }
 

@@ -156,6 +156,7 @@ private:
             drawMajorityRings(sketch, facts_, layout_, canvas_.words);
         }
         drawArrows(sketch, arrows_, layout_);
+        drawOneWayCuts(sketch, facts_, layout_);
         sketch.show(wantedLineId());
         for (const std::vector<Point>& line : wantedLines_) {
             const double width = std::max(4.0, layout_.sizes.scaled(6));
@@ -381,7 +382,7 @@ private:
             else if (travels && !layout_.rows && drawn.count == 1 && drawn.fact->towardsLoss)
                 pose.center = nearerToLoss(drawn, facts_, layout_);
             drawMessage(sketch, *drawn.fact, pose);
-            if (travels && !layout_.rows &&
+            if (travels && !layout_.rows && !drawn.fact->meetsOneWayCut &&
                 (drawn.fact->isLost || frame_.cluster.network().isCut(drawn.fact->from, drawn.fact->to)))
                 drawCross(sketch, placeOfLoss(*drawn.fact, facts_, layout_));
             // A word would lie on the lines of other messages.

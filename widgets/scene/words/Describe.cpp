@@ -200,7 +200,7 @@ public:
         line.add({QT_TRANSLATE_NOOP("text", "entry %1 of %2"), {std::to_string(index), cluster_.nameOf(id)}});
         line.addSpoken(term(entry.term));
         line.addSpoken(commandOf(entry));
-        const EntryState progress = entryState(state, cluster_.committed(), index);
+        const EntryState progress = entryState(state, cluster_, index);
         const std::string words = line.add(stateWords(progress)).line();
         if (progress != EntryState::uncommitted || frame_.options.lesson.isAsking)
             return words;

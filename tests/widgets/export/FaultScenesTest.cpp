@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/widgets/export/ActedScenes.h"
+
+// Scenes with several faults at once. What happens by chance must not take the place of their point.
+
+namespace raftarium {
+
+class FaultScenes : public ActedScenes {
+protected:
+    void actHalfDeafLeader() {
+        act(R"({"at": 308, "do": "cut", "from": 2, "to": 3, "oneWay": true},
+               {"do": "cut", "from": 1, "to": 3, "oneWay": true}, )" +
+                write(308, "x=5") + R"(, {"at": 801, "do": "heal", "from": 1, "to": 3})",
+            130, 4);
+    }
+    void actEvenSplit() {
+        act(R"({"at": 402.656, "do": "stop", "server": 1}, {"do": "submit", "server": 3, "command": "x=9"},
+               {"at": 597.239, "do": "restart", "server": 1},
+               {"at": 808.456, "do": "partition", "groups": [[1, 2], [3, 4]]},
+               {"do": "submit", "server": 3, "command": "x=8"}, {"at": 1298.168, "do": "healAll"})",
+            215, 4);
+    }
+};
+
+TEST_F(FaultScenes, UnheardCopiesAreToldEvenIfOneAnswerGetsThrough) {
+    actHalfDeafLeader();
+    expectEverywhere("A majority holds x=5, but too few answers reach S3.");
+}
+
+TEST_F(FaultScenes, NoCrossHidesTheSignOfAOneWayCut) {
+    actDeafLeader();
+    const auto crossesIn = [this] {
+        const scene::Picture picture =
+            source_->picture(stepWith("too few answers").moment, source_->look({960, 540}, {scene::Part::stage}), true)
+                .parts.front()
+                .picture;
+        std::ptrdiff_t crosses = 0;
+        for (const scene::Layer& layer : picture.layers)
+            crosses += std::ranges::count(layer.primitives, scene::Subject::loss,
+                                          [](const scene::Primitive& each) { return each.id.subject; });
+        return crosses;
+    };
+    EXPECT_GT(crossesIn(), 0);
+    actHalfDeafLeader();
+    EXPECT_TRUE(std::ranges::any_of(arrowsOfStep("too few answers"), &scene::FigureArrow::isLost));
+    EXPECT_EQ(crossesIn(), 0);
+}
+
+TEST_F(FaultScenes, TheLastMessageOfACrashedLeaderIsNotOvertaken) {
+    act(R"({"at": 334.454, "do": "stop", "server": 4}, {"do": "stop", "server": 5},
+           {"do": "submit", "server": 3, "command": "x=7"}, {"at": 496.499, "do": "stop", "server": 3},
+           {"do": "stop", "server": 2}, {"do": "restart", "server": 4}, {"do": "restart", "server": 5},
+           {"do": "timeout", "server": 5})",
+        134, 5);
+    expectEverywhere("S5 gets no vote from S1");
+    EXPECT_FALSE(has(texts(), "from S3")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(FaultScenes, NeitherOfTwoEqualHalvesIsSaidToBeCutOff) {
+    actEvenSplit();
+    expectEverywhere("The network splits into two halves.");
+}
+
+TEST_F(FaultScenes, AnOpenCommandIsNotMadeToSoundCommitted) {
+    actEvenSplit();
+    EXPECT_EQ(texts().back(), "S1 has caught up: it got x=8.");
+}
+
+TEST_F(FaultScenes, AllCommandsBehindALateMessageAreSaidToStay) {
+    act(write(340, "x=1") + R"(, {"do": "delay", "id": 20, "by": 200}, )" + write(359, "y=2") + ", " +
+            write(375, "z=3"),
+        77);
+    expectEverywhere("The newer y=2 and z=3 stay in the log.");
+}
+
+TEST_F(FaultScenes, BothOfTwoEntriesCommittedAtOneIndexLookSo) {
+    act(R"({"at": 331, "do": "stop", "server": 2}, )" + write(400, "x=1") +
+            R"(, {"at": 592, "do": "stop", "server": 3}, {"at": 708, "do": "disk", "server": 1, "state": "lost"},
+           {"do": "restart", "server": 2}, {"do": "restart", "server": 1}, )" +
+            write(1100, "x=2"),
+        90);
+    const raft::Cluster then = history().stateAfter(stepWith("State Machine Safety").moment.events);
+    const raft::ServerId follower = then.leader() == 1 ? 2 : 1;
+    EXPECT_EQ(scene::entryState(then.server(follower), then, 1), scene::EntryState::committed);
+}
+
+} // namespace raftarium
