@@ -28796,8 +28796,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Kein Server läuft.</translation>
     </message>
     <message>
-        <source>No server reaches a majority, so nobody can be elected.</source>
-        <translation>Kein Server erreicht eine Mehrheit, also kann niemand gewählt werden.</translation>
+        <source>No server can get a majority, so nobody can be elected.</source>
+        <translation>Kein Server kann eine Mehrheit bekommen, also kann niemand gewählt werden.</translation>
     </message>
     <message>
         <source>Only %1 of %2 servers runs, so nobody can be elected.</source>
@@ -29138,10 +29138,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 appends it, but cannot commit it.</source>
         <translation>%1 hängt es an, kann es aber nicht committen.</translation>
-    </message>
-    <message>
-        <source>Now %1 of %2 hold %3, but it is from an earlier term.</source>
-        <translation>%1 der %2 haben %3, aber der Eintrag stammt aus einem früheren Term.</translation>
     </message>
     <message>
         <source>%1 can commit it only together with an entry of its own term.</source>
@@ -32286,6 +32282,26 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The network splits into two halves.</source>
         <translation>Das Netz zerfällt in zwei Hälften.</translation>
+    </message>
+    <message>
+        <source>Its disk has kept term %1, and its vote for %2.</source>
+        <translation>Seine Platte hat Term %1 und seine Stimme für %2 behalten.</translation>
+    </message>
+    <message>
+        <source>The new leader got %1 after the crash.</source>
+        <translation>Der neue Leader hat %1 nach dem Absturz bekommen.</translation>
+    </message>
+    <message>
+        <source>Each got %1.</source>
+        <translation>Jeder hat %1 bekommen.</translation>
+    </message>
+    <message>
+        <source>%1 has heard of that commit, and has applied %3.</source>
+        <translation>%1 hat von diesem Commit erfahren und %3 angewendet.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 hold %3, but it is from an earlier term.</source>
+        <translation>%1 der %2 haben %3, aber der Eintrag stammt aus einem früheren Term.</translation>
     </message>
 </context>
 </TS>

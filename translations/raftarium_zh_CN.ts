@@ -28764,8 +28764,8 @@ Click to go to the event that wrote it.</source>
         <translation>没有服务器在运行。</translation>
     </message>
     <message>
-        <source>No server reaches a majority, so nobody can be elected.</source>
-        <translation>没有服务器能联系到多数派，所以谁也无法当选。</translation>
+        <source>No server can get a majority, so nobody can be elected.</source>
+        <translation>没有服务器能得到多数派的支持，所以谁也无法当选。</translation>
     </message>
     <message>
         <source>Only %1 of %2 servers runs, so nobody can be elected.</source>
@@ -29106,10 +29106,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 appends it, but cannot commit it.</source>
         <translation>%1 追加了它，但无法提交。</translation>
-    </message>
-    <message>
-        <source>Now %1 of %2 hold %3, but it is from an earlier term.</source>
-        <translation>%2中有 %1 个持有 %3，但它来自更早的任期。</translation>
     </message>
     <message>
         <source>%1 can commit it only together with an entry of its own term.</source>
@@ -32254,6 +32250,26 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The network splits into two halves.</source>
         <translation>网络分裂成两半。</translation>
+    </message>
+    <message>
+        <source>Its disk has kept term %1, and its vote for %2.</source>
+        <translation>它的磁盘保留了任期 %1 和投给 %2 的票。</translation>
+    </message>
+    <message>
+        <source>The new leader got %1 after the crash.</source>
+        <translation>新领导者在那次崩溃之后收到了 %1。</translation>
+    </message>
+    <message>
+        <source>Each got %1.</source>
+        <translation>它们都收到了 %1。</translation>
+    </message>
+    <message>
+        <source>%1 has heard of that commit, and has applied %3.</source>
+        <translation>%1 已得知这次提交，并应用了 %3。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 hold %3, but it is from an earlier term.</source>
+        <translation>%2中有 %1 个持有 %3，但它来自更早的任期。</translation>
     </message>
 </context>
 </TS>

@@ -115,7 +115,7 @@ Text noElectionText(const Cluster& cluster) {
         !cluster.network().blockades().empty() && doAllVote)
         return QT_TRANSLATE_NOOP("text", "Enough servers run, but with these messages blocked nobody can be elected.");
     if (2 * running > cluster.hosts().size() || !doAllVote)
-        return QT_TRANSLATE_NOOP("text", "No server reaches a majority, so nobody can be elected.");
+        return QT_TRANSLATE_NOOP("text", "No server can get a majority, so nobody can be elected.");
     return {running == 1 ? QT_TRANSLATE_NOOP("text", "Only %1 of %2 servers runs, so nobody can be elected.")
                          : QT_TRANSLATE_NOOP("text", "Only %1 of %2 servers run, so nobody can be elected."),
             {number(running), number(cluster.hosts().size())}};

@@ -69,6 +69,13 @@ Text keptTermText(const Cluster& cluster, ServerId id, bool isAlone) {
         return {};
     if (leader != 0 && term > cluster.server(leader).persistent.currentTerm)
         return {kKeepsHigherTerm, {number(term)}};
+    const ServerId vote = cluster.server(id).persistent.votedFor;
+    // During an election, the vote is what matters.
+    if (const Host* chosen = cluster.findHost(vote); isAlone && vote != id && chosen && !chosen->stopped &&
+                                                     chosen->server.state().role == Role::candidate &&
+                                                     chosen->server.state().persistent.currentTerm == term)
+        return {QT_TRANSLATE_NOOP("text", "Its disk has kept term %1, and its vote for %2."),
+                {number(term), cluster.nameOf(vote)}};
     return isAlone ? Text(kKeepsTerm, {number(term)}) : Text();
 }
 

@@ -111,6 +111,8 @@ void Commands::followLog(const Telling& telling) {
         if (open == open_.end())
             continue;
         open->second.holders.insert(id);
+        if (const Host* sender = telling.cluster.findHost(telling.sender()); sender && sender->stopped)
+            open->second.fromCrashed.insert(id);
         if (open->second.awaited.contains(id))
             tellCopies(telling, {index, log.at(index)}, open->second);
         if (open->second.isStuck)
@@ -375,9 +377,15 @@ void Commands::tellLack(const Telling& telling) const {
             (open.holders.contains(telling.host->id()) ? held : step.commands).push_back({key.first, open.entry});
     }
     if (!step.commands.empty())
-        addSentences(step.text, {kNotHeld, {commandNames(step.commands)}});
-    else if (!held.empty() && !telling.cluster.hasGuests())
-        addSentences(step.text, {QT_TRANSLATE_NOOP("text", "The new leader still holds %1."), {commandNames(held)}});
+        return addSentences(step.text, {kNotHeld, {commandNames(step.commands)}});
+    if (held.empty() || telling.cluster.hasGuests())
+        return;
+    // The picture of the crash shows its log without them.
+    const bool cameLate =
+        open_.at({held.front().index, held.front().entry.term}).fromCrashed.contains(telling.host->id());
+    addSentences(step.text, {cameLate ? QT_TRANSLATE_NOOP("text", "The new leader got %1 after the crash.")
+                                      : QT_TRANSLATE_NOOP("text", "The new leader still holds %1."),
+                             {commandNames(held)}});
 }
 
 void Commands::commit(const Telling& telling) {
@@ -439,13 +447,11 @@ static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>
             const std::vector<std::string> words{commandNames({named}, Place::atBeginning),
                                                  shortened(printable(command->key), 24), value ? valueName(*value) : "",
                                                  valueName(command->value), valueName(command->expected.text())};
-            addSentences(
-                text,
-                {!value ? QT_TRANSLATE_NOOP("text", "%1 fails and changes nothing: it expects %5, but %2 has no value.")
-                 : *value == command->expected.text()
-                     ? QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.")
-                     : QT_TRANSLATE_NOOP("text", "%1 fails and changes nothing: it expects %5, but %2 is %3."),
-                 words});
+            addSentences(text, {!value ? kSwapFindsNothing
+                                : *value == command->expected.text()
+                                    ? QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.")
+                                    : kSwapFindsOther,
+                                words});
         }
         store.apply(*command, index);
     }

@@ -37,6 +37,8 @@ private:
         bool isStuck = false;
         /// The followers that a leader without a majority can copy it to, and that do not have it yet.
         ServerSet awaited{};
+        /// Those who got it from a leader that had crashed by then.
+        ServerSet fromCrashed{};
         /// When it arrived; kNever if that is not known.
         Time since = kNever;
         /// Where it arrived; 0 if that is not known.

@@ -53,7 +53,7 @@ static void tellStepDown(const Telling& telling, Term led) {
     else if (telling.host->diskState == DiskState::full)
         telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 steps down, because its disk is full."));
     else
-        telling.tellOfHost(StoryKind::stepsDown, QT_TRANSLATE_NOOP("text", "%1 steps down."));
+        telling.tellOfHost(StoryKind::stepsDown, kStepsDown);
 }
 
 /// Adds to the text of a candidate's crash how far its election had got. `votes` are those that it had counted.

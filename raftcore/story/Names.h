@@ -131,6 +131,8 @@ inline constexpr const char* kIsOnlyLearner =
 inline constexpr const char* kRejoinsQuietly =
     QT_TRANSLATE_NOOP("text", "%1 hears from the leader %2, and follows it without causing an election.");
 inline constexpr const char* kRefusesWithoutLeader = QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses.");
+inline constexpr const char* kHasApplied =
+    QT_TRANSLATE_NOOP("text", "%1 has heard of that commit, and has applied %3.");
 inline constexpr const char* kLearnsCommits =
     QT_TRANSLATE_NOOP("text", "%1 hears from %2 how much is committed, and applies %3 again.");
 inline constexpr const char* kLedBefore = QT_TRANSLATE_NOOP(
@@ -198,7 +200,12 @@ inline constexpr const char* kCannotCommit =
     //: %2 is a number, and %3 a number with its noun: "3 servers" or "3 voters"
     QT_TRANSLATE_NOOP("text", "%1 still leads, but with only %2 of %3 it cannot commit.");
 inline constexpr const char* kOfEarlierTerm =
-    QT_TRANSLATE_NOOP("text", "Now %1 of %2 hold %3, but it is from an earlier term.");
+    QT_TRANSLATE_NOOP("text", "%1 of %2 hold %3, but it is from an earlier term.");
+inline constexpr const char* kSwapFindsNothing =
+    QT_TRANSLATE_NOOP("text", "%1 fails and changes nothing: it expects %5, but %2 has no value.");
+inline constexpr const char* kSwapFindsOther =
+    QT_TRANSLATE_NOOP("text", "%1 fails and changes nothing: it expects %5, but %2 is %3.");
+inline constexpr const char* kStepsDown = QT_TRANSLATE_NOOP("text", "%1 steps down.");
 inline constexpr const char* kWaitsForNewEntry = QT_TRANSLATE_NOOP(
     "text", "A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.");
 inline constexpr const char* kAbsentVoteCounts =

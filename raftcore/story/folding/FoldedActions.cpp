@@ -299,6 +299,23 @@ void keepFewBlockades(Steps& steps) {
         step.isMinor = step.isMinor && !isBlockade(step);
 }
 
+void showWhatCrashForgets(Steps& steps) {
+    const auto again = std::find_if(steps.begin(), steps.end(),
+                                    [](const StoryStep& each) { return each.text.source == kLearnsCommits; });
+    if (again == steps.end())
+        return;
+    const auto isCrash = [&again](const StoryStep& each) {
+        return each.text.source == kCrashes && each.servers.front() == again->servers.front();
+    };
+    const auto crash = std::find_if(steps.begin(), again, isCrash);
+    if (crash == steps.begin() || std::count_if(crash, again, isCrash) != 1 ||
+        std::prev(crash)->kind != StoryKind::committed || std::prev(crash)->event + 1 == crash->event)
+        return;
+    steps.insert(
+        crash,
+        {crash->event - 1, crash->time, StoryKind::detail, {kHasApplied, again->text.arguments}, again->servers});
+}
+
 void nameShutdowns(Steps& steps) {
     ServerId leaving = 0;
     bool hasLeft = false;

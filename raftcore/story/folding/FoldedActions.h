@@ -16,6 +16,9 @@ Steps withTimeoutsAsOne(const Steps& steps, const Cluster& names);
 void keepFewBlockades(Steps& steps);
 /// A server that has handed over its leadership, and is stopped by the next action, has not had an accident.
 void nameShutdowns(Steps& steps);
+/// Where a restarted server applies commands again, a step before its crash shows that it had applied them. The picture
+/// of a commit is too early for that, and that of the crash too late.
+void showWhatCrashForgets(Steps& steps);
 /// Under a working leader, a plain timeout would have no reason. Only for timers that run by themselves.
 void nameEarlyTimeouts(Steps& steps);
 

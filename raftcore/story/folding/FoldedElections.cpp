@@ -186,10 +186,24 @@ Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubje
         if (givesWay && isRefusedForItsLog(step) &&
             (whole.text.source == kHearsOfTerm || (tellsWhoDeposes(whole.text) && !isOfSameAttempt(whole.text, step))))
             whole.text.source = kHearsOfHigherTerm;
+        // The picture shows the votes, and not that rejection.
+        else if (givesWay && whole.text.source == kRejectsOldLeader)
+            whole.text.source = kHearsOfTermFrom;
         result.resize(first);
         result.push_back(std::move(whole));
     }
     return result;
+}
+
+void shortenRepeatedStepDowns(Steps& steps) {
+    std::vector<Text*> afterVictories;
+    for (std::size_t i = 1; i < steps.size(); ++i) {
+        if (steps[i].kind == StoryKind::stepsDown && tellsWhoDeposes(steps[i].text) &&
+            steps[i - 1].kind == StoryKind::leader && steps[i - 1].servers.front() != steps[i].servers.front())
+            afterVictories.push_back(&steps[i].text);
+    }
+    for (std::size_t i = 1; i < afterVictories.size(); ++i)
+        afterVictories[i]->source = kHearsOfTerm;
 }
 
 static Text textOfVictories(std::span<const Steps::const_iterator> victories) {

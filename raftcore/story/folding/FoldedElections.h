@@ -27,5 +27,7 @@ Steps withFailuresAsOne(const Steps& steps, const Cluster& names);
 Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubject);
 /// Where leaders keep deposing each other while nobody acts, the first two are told, and the others in one step.
 Steps withLaterLeadersAsOne(const Steps& steps);
+/// How a leader hears of its successor is explained once. Later ones get fewer words, and give way to other steps.
+void shortenRepeatedStepDowns(Steps& steps);
 
 } // namespace raft::story

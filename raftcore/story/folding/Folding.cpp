@@ -176,12 +176,17 @@ std::string deletedByAll(StepRun run) {
     return all.size() == 1 ? *all.begin() : std::string();
 }
 
-/// Says what each of two servers has got, if that differs and nothing else is said of them.
-Text differentGainsText(StepRun run) {
+/// Says what several servers have got, if nothing else is said of them. Where that differs, it names only two.
+Text gainsText(StepRun run) {
     const auto isPlain = [](const StoryStep& each) {
         return each.text.source == kHasCaughtUp && each.text.next.empty();
     };
-    if (run.size() != 2 || !std::all_of(run.begin(), run.end(), isPlain) || run[0].commands == run[1].commands)
+    const auto differ = [](const StoryStep& a, const StoryStep& b) { return a.commands != b.commands; };
+    if (!std::all_of(run.begin(), run.end(), isPlain))
+        return {};
+    if (std::adjacent_find(run.begin(), run.end(), differ) == run.end())
+        return {QT_TRANSLATE_NOOP("text", "Each got %1."), {run[0].text.arguments[1]}};
+    if (run.size() != 2)
         return {};
     return {QT_TRANSLATE_NOOP("text", "Each got only what it lacked: %1 got %2, and %3 got %4."),
             {run[0].text.arguments[0], run[0].text.arguments[1], run[1].text.arguments[0], run[1].text.arguments[1]}};
@@ -245,8 +250,8 @@ StoryStep repairsAsOne(StepRun run, const Cluster& names) {
     }
     if (repaired.size() > 1)
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
-    if (repaired.size() == 2 && lost.empty() && parts.empty())
-        addSentences(all.text, differentGainsText(run));
+    if (repaired.size() > 1 && lost.empty() && parts.empty())
+        addSentences(all.text, gainsText(run));
     if (const std::string commands = deletedByAll(run); repaired.size() > 1 && lost.empty() && !commands.empty())
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They have deleted %1 because of a conflict."), {commands}});
     if (repaired.size() > 1 && says(run.back().text, kWaitsForNewEntry))
@@ -536,6 +541,8 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutRepeatedRepairs(steps, isPinned), end)));
     steps = withOneStepPerEvent(withActionsMerged(withRepairsAsOne(steps, end), end, isPinned));
     tellWaitOnce(steps);
+    shortenRepeatedStepDowns(steps);
+    showWhatCrashForgets(steps);
     nameShutdowns(steps);
     if (end.timing().electionTimers == TimerMode::automatic)
         nameEarlyTimeouts(steps);

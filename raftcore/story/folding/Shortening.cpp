@@ -75,9 +75,14 @@ static int importanceOf(const StoryStep& step) {
     // Something has come between a command and its commit, or they would be one step.
     if (step.kind == Kind::committed && !tellsSendingAndCommit(step))
         return importanceOf(Kind::read);
+    if (step.kind == Kind::stepsDown && step.text.source == kHearsOfTerm)
+        return importanceOf(Kind::stepsDown);
+    // The picture of the next victory has no trace of it.
+    if (isRefusedForItsLog(step))
+        return importanceOf(Kind::lost);
     // That is the reason for whoever wins next.
-    if (isRefusedForItsLog(step) || step.text.source == kVotesSplit || step.kind == Kind::stepsDown ||
-        step.text.source == kRejoinsQuietly || step.text.source == kChangeCommitted)
+    if (step.text.source == kVotesSplit || step.kind == Kind::stepsDown || step.text.source == kRejoinsQuietly ||
+        step.text.source == kChangeCommitted)
         return importanceOf(Kind::leader);
     // It is told only if the leader has to go back more than once, and somebody has arranged for that.
     if (step.kind == Kind::repair)

@@ -175,8 +175,8 @@ static bool needsItsAsides(const StoryStep& step) {
            step.text.source == kAsksThroughLog || step.text.source == kLosesQuorum ||
            (step.text.source == kChangeCommitted && says(step.text, kIsNoVoter)) || step.text.source == kGoesOn ||
            step.text.source == kGoesOnLong || says(step.text, kHeartbeatsGoOn) || says(step.text, kRemembersVote) ||
-           says(step.text, kChangeIsStuck) || says(step.text, kTermIsTaken) ||
-           (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration) ||
+           says(step.text, kChangeIsStuck) || says(step.text, kTermIsTaken) || says(step.text, kSwapFindsNothing) ||
+           says(step.text, kSwapFindsOther) || (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration) ||
            std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal);
 }
 
@@ -191,6 +191,8 @@ Text shortestTextOf(const StoryStep& step) {
     }
     if (needsItsAsides(step))
         return briefTextOf(step);
+    if (step.kind == Kind::stepsDown && text.source == kHearsOfTerm)
+        return {kStepsDown, text.arguments};
     if (tellsSendingAndCommit(step))
         return commitOf(step);
     if (step.kind == Kind::committed && text.source == kSent)
@@ -355,6 +357,9 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     }
     if (explainsNext(step, next, isAlone) && std::count(text.next.begin(), text.next.end(), step.text.next.back()) == 0)
         addSentences(text, step.text.next.back());
+    // The next sentence is about that election.
+    if (!text.next.empty() && text.next.back().source == kNoLongerHears)
+        text.next.back().source = QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader.");
     return text;
 }
 

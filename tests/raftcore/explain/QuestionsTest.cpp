@@ -198,6 +198,7 @@ TEST(WhyNobodyLeads, NamesServersThatAreRunningButDoNotCount) {
     cluster.restart(2);
 
     EXPECT_EQ(whyNobodyLeads(*cluster).text.english(),
+              "No server can get a majority, so nobody can be elected. "
               "Nobody campaigns, and no election timer is running. S1 is stopped. That leaves 1 of the 2 voters; a "
               "majority is 2. S2 was removed and does not know it. S3's voters are S1, S3, so it needs S1.");
 }

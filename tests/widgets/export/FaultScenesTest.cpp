@@ -84,4 +84,44 @@ TEST_F(FaultScenes, BothOfTwoEntriesCommittedAtOneIndexLookSo) {
     EXPECT_EQ(scene::entryState(then.server(follower), then, 1), scene::EntryState::committed);
 }
 
+TEST_F(FaultScenes, AServerIsSeenToKnowWhatItsCrashForgets) {
+    act(write(300, "x=1") + R"(, {"at": 500, "do": "stop", "server": 1}, {"at": 585, "do": "restart", "server": 1})",
+        60);
+    expectEverywhere("S1 has heard of that commit, and has applied x=1.");
+    EXPECT_EQ(history().stateAfter(stepWith("has applied").moment.events).server(1).lastApplied, 1U);
+}
+
+TEST_F(FaultScenes, AVideoThatEndsOnARefusalShowsItsWay) {
+    act(R"({"at": 353.164, "do": "cut", "from": 1, "to": 2}, {"do": "timeout", "server": 1},
+           {"at": 367.76, "do": "stop", "server": 3}, {"at": 368.72, "do": "restart", "server": 3},
+           {"at": 374.48, "do": "timeout", "server": 2})",
+        42);
+    EXPECT_TRUE(has(texts(), "S3 restarts. Its disk has kept term 2, and its vote for S1."));
+    const scene::VideoScript video = gif();
+    EXPECT_TRUE(video.texts.back().main.starts_with("S3 gives S2 no vote")) << video.texts.back().main;
+    EXPECT_TRUE(history().stateAfter(video.frames.back().events).server(2).votesDenied.contains(3));
+}
+
+TEST_F(FaultScenes, ARetriedCompareAndSetIsSaidToFailEverywhere) {
+    act(write(294, "lock=free") + ", " + write(419, "cas lock free A") + R"(, {"do": "stop", "server": 3}, )" +
+            write(887, "cas lock free A") + ", " + write(1288, "get lock"),
+        121);
+    expectEverywhere("Entry 3 fails and changes nothing");
+    EXPECT_TRUE(has(texts(), "after the crash.")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(FaultScenes, LeadersThatDeposeEachOtherLeaveAPanelForTheRefusal) {
+    act(write(341, "x=1") + R"(, {"at": 487.022, "do": "cut", "from": 2, "to": 3}, )" + write(1051, "x=2") + ", " +
+            write(1620, "x=3"),
+        191);
+    EXPECT_TRUE(has(texts(StepsFor::figure), "It gets no vote from S1")) << raft::listOf(texts(StepsFor::figure), "\n");
+}
+
+TEST_F(FaultScenes, ServersThatCatchUpTogetherEachGetAnArrow) {
+    act(R"({"at": 335, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, )" + write(335, "x=1") +
+            R"(, {"at": 603, "do": "restart", "server": 1}, {"do": "restart", "server": 2})",
+        130, 5);
+    EXPECT_EQ(arrowsOfStep("S1 and S2 have caught up. Each got x=1.").size(), 2U);
+}
+
 } // namespace raftarium

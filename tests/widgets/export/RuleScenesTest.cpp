@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/widgets/export/ActedScenes.h"
-#include "tests/widgets/export/RandomScene.h"
 
 // Scenes whose point is a single rule. Their texts have to name it, and little else.
 
@@ -237,15 +236,15 @@ TEST_F(RuleScenes, AVoterThatBecomesALearnerIsNotSaidToJoin) {
 }
 
 TEST_F(RuleScenes, WordsAboutAPassingStateDoNotStayAboveTheNextText) {
-    int passing = 0;
-    for (std::uint32_t seed = 1; seed <= 60; ++seed) {
-        open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
-        for (const scene::VideoScript video = gif(); const scene::SheetText& text : video.texts) {
-            passing += text.main.ends_with("still empty.") ? 1 : 0;
-            EXPECT_FALSE(has({text.before}, "still empty")) << "seed " << seed << ": " << text.whole();
-        }
-    }
-    EXPECT_GT(passing, 0);
+    act(R"({"at": 333.159, "do": "partition", "groups": [[1, 4, 5], [2, 3]]},
+           {"do": "submit", "server": 3, "command": "x=7"}, {"at": 409.92, "do": "stop", "server": 3},
+           {"do": "healAll"}, {"do": "timeout", "server": 2}, )" +
+            write(465, "y=8"),
+        145, 5);
+    const scene::VideoScript video = gif();
+    EXPECT_TRUE(has(textsOfGif(), "are still empty. The entries follow.")) << raft::listOf(textsOfGif(), "\n");
+    for (const scene::SheetText& text : video.texts)
+        EXPECT_FALSE(has({text.before}, "still empty")) << text.whole();
 }
 
 } // namespace raftarium

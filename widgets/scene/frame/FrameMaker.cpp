@@ -174,6 +174,28 @@ static void addEarlierDrops(const raft::Event& last, EventBook& book, std::vecto
     }
 }
 
+/// Servers that catch up with the same entries are told in one step. A new command has its own rules.
+static void addEarlierCatchUps(const raft::Event& last, const raft::BranchHistory& history, EventBook& book,
+                               std::vector<FigureArrow>& arrows) {
+    constexpr raft::Time kSoon = 50'000;
+    const raft::InFlight& copy = *last.message;
+    if (!last.reason(raft::Reason::entriesAppended) || copy.cause >= last.record.index ||
+        history.record(copy.cause).kind == raft::EventKind::action)
+        return;
+    for (raft::EventIndex back = 1; back <= std::min(last.record.index, kFarthest); ++back) {
+        const raft::EventRecord record = history.record(last.record.index - back);
+        if (record.kind == raft::EventKind::action || last.record.time - record.time > kSoon)
+            return;
+        if (record.kind != raft::EventKind::deliver || (record.marks & raft::mark::kInteresting) == 0)
+            continue;
+        if (const raft::Event& earlier = book.at(record.index).event;
+            earlier.reason(raft::Reason::entriesAppended) && earlier.message &&
+            earlier.message->message->term == copy.message->term &&
+            history.record(earlier.message->cause).kind != raft::EventKind::action)
+            arrows.push_back({*earlier.message});
+    }
+}
+
 /// Servers that give up their entries for those of the same leader are told in one step.
 static void addEarlierDeletions(const raft::Event& last, const raft::BranchHistory& history, EventBook& book,
                                 std::vector<FigureArrow>& arrows) {
@@ -388,6 +410,7 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     }
     arrows.push_back({*last.message, last.loss != raft::LossReason::none});
     addEarlierDeletions(last, history, book_, arrows);
+    addEarlierCatchUps(last, history, book_, arrows);
     addVotesForStopped(last, cluster, arrows);
     // A refusal or a lost answer is the news, and would lie on the same line as its request.
     for (const raft::InFlight& answer : last.sent) {

@@ -32,6 +32,9 @@ constexpr double kHastyMove = 1.4;
 constexpr int kFirstDeepRound = 3;
 /// Slow messages leave time to read on, so this share of their time counts as reading time.
 constexpr double kUsualOverlap = 0.5;
+/// The last text stays for what follows from it, but not for these.
+constexpr int kOtherMatters =
+    kCaptionEnds | raft::mark::kElection | raft::mark::kAction | raft::mark::kClient | raft::mark::kDeleted;
 /// With more elections than this, there is no time to watch each.
 constexpr std::ptrdiff_t kMostElections = 8;
 
@@ -263,8 +266,6 @@ private:
 
     /// A video that ends on a commit goes on under that text, until the followers have heard of it.
     void showCommitSpreading() {
-        constexpr int kOtherMatters =
-            kCaptionEnds | raft::mark::kElection | raft::mark::kAction | raft::mark::kClient | raft::mark::kDeleted;
         Beat last = beats_.back();
         if (last.events == 0 || last.events != steps_.back().events ||
             (history_.record(last.events - 1).marks & raft::mark::kCommit) == 0)
@@ -279,6 +280,27 @@ private:
             beats_.push_back(std::move(last));
     }
 
+    /// A video that ends on a refusal goes on under that text, until the refusal has arrived.
+    void showRefusalArriving() {
+        Beat last = beats_.back();
+        const raft::Cluster then = history_.stateAfter(last.events);
+        for (const raft::InFlight& each : then.inFlight()) {
+            if (each.cause + 1 != last.events || !each.message->isDenial())
+                continue;
+            const auto arrival =
+                std::find_if(firstNewsFrom(news_.events, last.events), news_.events.cend(), [&](const News& news) {
+                    const raft::EventRecord record = history_.record(news.event);
+                    return wayOf(record) == MessageWay(each.cause, each.message->to) ||
+                           (record.marks & kOtherMatters) != 0;
+                });
+            if (arrival == news_.events.end() || wayOf(history_.record(arrival->event)).first != each.cause)
+                return;
+            last.events = arrival->event + 1;
+            last.goesOn = true;
+            return beats_.push_back(std::move(last));
+        }
+    }
+
     void arrange() {
         beats_.clear();
         told_.clear();
@@ -289,6 +311,7 @@ private:
                 beats_.back().until = std::min(beats_.back().until, steps_[i].events - 1);
         }
         showCommitSpreading();
+        showRefusalArriving();
         std::vector<News> played;
         std::copy_if(news_.events.begin(), news_.events.end(), std::back_inserter(played),
                      [this](const News& each) { return isPlayed(each.event); });
