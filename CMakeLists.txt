@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Raftarium: the five layers of docs/architecture.md from the bottom up, then the tests.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(Raftarium VERSION 1.2.0 LANGUAGES CXX
   DESCRIPTION "Watch, steer and rewind a whole Raft cluster")
 

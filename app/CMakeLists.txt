@@ -17,6 +17,10 @@ function(raftarium_program name)
   target_link_libraries(${name} PRIVATE app_cli)
   raftarium_use_precompiled(${name} widget_headers)
   set_target_properties(${name} PROPERTIES qt_no_entrypoint ON)
+  # Who gets a package or the archive may have only the older C++ library of their system. Qt keeps using that one.
+  if(LINUX AND NOT RAFTARIUM_SANITIZE)
+    target_link_options(${name} PRIVATE -static-libstdc++ LINKER:--exclude-libs,libstdc++.a)
+  endif()
 endfunction()
 
 raftarium_program(raftarium WIN32 MACOSX_BUNDLE)

@@ -1,7 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # How every file of ours is compiled: language, warnings, optimisation, precompiled headers, the compiler cache.
 
-set(CMAKE_CXX_STANDARD 20)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}; Raftarium needs GCC 16 or newer. "
+    "Put it first on the PATH, or name it in CXX, as in: CXX=g++-16 script/run")
+endif()
+# On Linux, Clang borrows the standard library of a GCC. By itself it looks only at the system's, which can be too old.
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND LINUX)
+  execute_process(COMMAND g++ -print-libgcc-file-name OUTPUT_VARIABLE libgcc COMMAND_ERROR_IS_FATAL ANY)
+  cmake_path(GET libgcc PARENT_PATH gcc_folder)
+  string(APPEND CMAKE_CXX_FLAGS " \"--gcc-install-dir=${gcc_folder}\"")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
@@ -96,11 +107,6 @@ function(raftarium_precompiled name header)
   target_link_libraries(${name}_options INTERFACE raftarium_flags ${arg_LINKS})
   if(arg_UNOPTIMISED)
     target_compile_options(${name}_options INTERFACE -O0)
-  elseif(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT raftarium_in_browser)
-    # Most of Clang's time went into optimising copies of strings and containers that it had inlined. Its limits are 225 and 325.
-    set(is_less $<BOOL:$<TARGET_PROPERTY:RAFTARIUM_LESS_INLINING>>)
-    target_compile_options(${name}_options INTERFACE
-      "SHELL:-mllvm -inline-threshold=$<IF:${is_less},40,90>" "SHELL:-mllvm -inlinehint-threshold=$<IF:${is_less},60,120>")
   endif()
   target_link_libraries(${name} PRIVATE ${name}_options)
   set_target_properties(${name} PROPERTIES RAFTARIUM_UNOPTIMISED ${arg_UNOPTIMISED})
@@ -113,13 +119,13 @@ function(raftarium_use_precompiled target name)
   endif()
 endfunction()
 
-# raftarium_library(NAME [MOC] [LESS_INLINING] PRECOMPILED name LINKS ...): this folder as a static library. script/check holds
-# its includes against LINKS. LESS_INLINING compiles a tenth faster, and is for folders that mostly put texts and lists together.
+# raftarium_library(NAME [MOC] PRECOMPILED name LINKS ...): this folder as a static library. script/check holds
+# its includes against LINKS.
 function(raftarium_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "MOC;LESS_INLINING" "PRECOMPILED" "LINKS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "MOC" "PRECOMPILED" "LINKS")
   add_library(${name} STATIC)
   raftarium_add_folder(${name})
-  set_target_properties(${name} PROPERTIES AUTOMOC ${arg_MOC} AUTOGEN_ORIGIN_DEPENDS OFF RAFTARIUM_LESS_INLINING ${arg_LESS_INLINING})
+  set_target_properties(${name} PROPERTIES AUTOMOC ${arg_MOC} AUTOGEN_ORIGIN_DEPENDS OFF)
   target_link_libraries(${name} PUBLIC raftarium_flags ${arg_LINKS})
   raftarium_use_precompiled(${name} ${arg_PRECOMPILED})
   # Of all copies of an inline function, the linker keeps the first. As options, optimised objects come before all others,

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The libraries of others, found before anything is declared.
 
-find_package(tl-expected REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(ZLIB REQUIRED)
 # It comes with a file for pkg-config alone.

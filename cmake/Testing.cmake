@@ -88,8 +88,9 @@ function(raftarium_test_program program precompiled)
   set(RAFTARIUM_BATCH 12)
   set(CMAKE_UNITY_BUILD ON)
   raftarium_test_tool(${program} ${precompiled} ${arg_LINKS})
-  # GCC takes a fixture for one of a header, since it stands in a file that a batch includes.
-  target_compile_options(${program} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  # GCC takes a fixture for one of a header, since it stands in a file that a batch includes. It also warns of the `else`
+  # inside an EXPECT that follows an `if`.
+  target_compile_options(${program} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage;-Wno-dangling-else>")
   math(EXPR last "${arg_SHARDS} - 1")
   foreach(label IN LISTS labels)
     foreach(shard RANGE ${last})

@@ -64,10 +64,9 @@ if(NOT RAFTARIUM_WEB)
   add_custom_target(web)
   return()
 elseif(NOT has_web_tools)
-  message(FATAL_ERROR "RAFTARIUM_WEB needs Clang, LLD, esbuild and the libraries for WebAssembly that docs/installing.md lists.\n${web_errors}")
+  message(FATAL_ERROR "RAFTARIUM_WEB needs Clang 22, LLD, esbuild and the libraries for WebAssembly that docs/installing.md lists.\n${web_errors}")
 endif()
 
-find_path(RAFTARIUM_EXPECTED_HEADERS tl/expected.hpp REQUIRED)
 find_path(RAFTARIUM_JSON_HEADERS nlohmann/json.hpp REQUIRED)
 # A script, so that script/run can start it in the background and leave this build folder free.
 configure_file(${CMAKE_CURRENT_LIST_DIR}/BuildWeb.cmake.in BuildWeb.cmake @ONLY)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The core: standard C++, without Qt.
 
-raftarium_precompiled(core_headers Core.h LINKS tl::expected nlohmann_json::nlohmann_json)
+raftarium_precompiled(core_headers Core.h LINKS nlohmann_json::nlohmann_json)
 
 add_subdirectory(values)
 add_subdirectory(protocol)

@@ -12,7 +12,7 @@ add_library(test_places STATIC ${CMAKE_CURRENT_BINARY_DIR}/Places.cpp)
 target_link_libraries(test_places PUBLIC raftarium_flags)
 
 # A test's own lines run few times: optimising them takes longer than it saves.
-raftarium_precompiled(core_test_headers CoreTests.h UNOPTIMISED LINKS tl::expected nlohmann_json::nlohmann_json GTest::gtest)
+raftarium_precompiled(core_test_headers CoreTests.h UNOPTIMISED LINKS nlohmann_json::nlohmann_json GTest::gtest)
 add_subdirectory(support/core)
 add_subdirectory(support/runs)
 add_subdirectory(support/scene)

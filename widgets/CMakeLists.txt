@@ -9,7 +9,7 @@ endif()
 
 # Dialogs, menus and panels spend their time in Qt and in the core, and compile several times faster without optimisation.
 raftarium_precompiled(widget_headers Widgets.h UNOPTIMISED
-  LINKS tl::expected Qt6::Widgets Qt6::Charts Qt6::Svg ${raftarium_dbus} Qt6::Concurrent)
+  LINKS Qt6::Widgets Qt6::Charts Qt6::Svg ${raftarium_dbus} Qt6::Concurrent)
 
 add_subdirectory(text)
 add_subdirectory(shipped)

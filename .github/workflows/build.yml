@@ -29,6 +29,7 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$PWD"
+      - uses: ./.github/actions/tools
       - run: .ci/run
         env:
           # Empty for a push: the commit before it may never have passed.
@@ -73,6 +74,7 @@ jobs:
       - run: apt-get update -q && apt-get install -y -q git
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$PWD"
+      - uses: ./.github/actions/tools
       - run: script/setup --ci
       - run: script/test ${{ matrix.stages }}
 
@@ -106,7 +108,7 @@ jobs:
           update: true
           pacboy: >-
             gcc:p cmake:p ninja:p qt6-base:p qt6-charts:p qt6-svg:p qt6-tools:p qt6-translations:p
-            nlohmann-json:p tl-expected:p zlib:p pcre2:p md4c:p minizip:p gtest:p
+            nlohmann-json:p zlib:p pcre2:p md4c:p minizip:p gtest:p
       - uses: actions/download-artifact@v8
         with:
           name: web

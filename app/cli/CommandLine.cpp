@@ -33,8 +33,8 @@ using raft::failure;
 std::string quoted(const QString& text) { return "\"" + text.toStdString() + "\""; }
 
 /// An error about an argument. It is printed on the terminal and not translated.
-tl::unexpected<raft::Error> refuse(const std::string& argument, const std::string& problem,
-                                   const std::string& allowed) {
+std::unexpected<raft::Error> refuse(const std::string& argument, const std::string& problem,
+                                    const std::string& allowed) {
     return failure(argument, raft::Text("%1", {problem}), raft::Text("allowed: %1", {allowed}));
 }
 
@@ -56,7 +56,7 @@ std::vector<std::string> namesBeside(const QString& missing) {
 }
 
 /// Refuses the value of an option.
-tl::unexpected<raft::Error> refuseValue(const Option& option, const QString& text) {
+std::unexpected<raft::Error> refuseValue(const Option& option, const QString& text) {
     constexpr std::size_t kMostListed = 20;
     const Value& value = option.value;
     std::string guess;
@@ -91,7 +91,7 @@ Expected<raft::ClusterConfiguration> clusterOf(const Given& given) {
     auto cluster = raft::ClusterConfiguration::ofSize(given.servers, given.seed);
     cluster.options = raft::presetAt(given.preset);
     if (auto set = setFeatures(cluster.options, given); !set)
-        return tl::unexpected(set.error());
+        return std::unexpected(set.error());
     cluster.defects = given.defects;
     cluster.weather = raft::weatherAt(given.weather);
     cluster.load = given.load;
@@ -179,7 +179,7 @@ public:
         if (files.size() > 1 && mode_ != Mode::window)
             return refuse(quoted(files[1]), "a file is already given", "one file, " + names(kCluster, kProgram));
         if (auto taken = takeOptions(!files.empty()); !taken)
-            return tl::unexpected(taken.error());
+            return std::unexpected(taken.error());
         for (const QString& file : files) {
             if (!QFileInfo::exists(file) && (files.size() > 1 || shippedInPlaceOf(file).isEmpty()))
                 return refuse(quoted(file),
@@ -197,7 +197,7 @@ public:
             return explored(files.value(0));
         auto cluster = clusterOf(given_);
         if (!cluster)
-            return tl::unexpected(cluster.error());
+            return std::unexpected(cluster.error());
         if (mode_ == Mode::window)
             return WindowArguments{std::move(*cluster), files, arguments.size() == 1};
         for (const char* name : {"state", "client-history", "quiet"}) {
@@ -234,9 +234,9 @@ private:
                               "-n, --seed, --weather, a load");
         }
         if (auto taken = takeOptions(false); !taken)
-            return tl::unexpected(taken.error());
+            return std::unexpected(taken.error());
         if (mode_ == Mode::test)
-            return checkReport(given_.check.junit, parser_.positionalArguments()).map([&]() -> Command {
+            return checkReport(given_.check.junit, parser_.positionalArguments()).transform([&]() -> Command {
                 return TestArguments{program,
                                      given_.run.printed.output == Output::json,
                                      given_.check.junit,
@@ -245,14 +245,14 @@ private:
                                      given_.situation,
                                      given_.savedSituation};
             });
-        return clusterOf(given_).map([&program](const raft::ClusterConfiguration& cluster) -> Command {
+        return clusterOf(given_).transform([&program](const raft::ClusterConfiguration& cluster) -> Command {
             return WindowArguments{cluster, {}, false, program};
         });
     }
 
     Expected<Command> checked(const QStringList& files) {
         if (auto taken = takeOptions(true); !taken)
-            return tl::unexpected(taken.error());
+            return std::unexpected(taken.error());
         given_.check.files = files;
         given_.check.asJson = given_.run.printed.output == Output::json;
         const CheckArguments& check = given_.check;
@@ -263,7 +263,9 @@ private:
             if (isGiven && !check.isTrace)
                 return refuse(option, "this has no effect without --trace", "check --trace FILE...");
         }
-        return checkReport(check.junit, files + QStringList(check.mapping)).map([&]() -> Command { return check; });
+        return checkReport(check.junit, files + QStringList(check.mapping)).transform([&]() -> Command {
+            return check;
+        });
     }
 
     Expected<Command> exercises(const QStringList& files) {
@@ -289,7 +291,7 @@ private:
     Expected<Command> found(const QStringList& words) {
         if (words.empty())
             return refuse("find", "no words are given", "find WORDS...");
-        return takeOptions(false).map([&]() -> Command {
+        return takeOptions(false).transform([&]() -> Command {
             return FindArguments{words.join(u' '), given_.run.printed.output == Output::json, given_.exported.language};
         });
     }
@@ -307,7 +309,7 @@ private:
         given_.exported.settings.title = QFileInfo(files.front()).completeBaseName().toStdString();
         // The export itself protects a single file.
         const QStringList folders = QFileInfo(files.front()).isDir() ? files : QStringList();
-        return checkOutput("-o", given_.exported.path, folders).map([&]() -> Command { return given_.exported; });
+        return checkOutput("-o", given_.exported.path, folders).transform([&]() -> Command { return given_.exported; });
     }
 
     Expected<Command> explored(const QString& file) {
@@ -348,7 +350,7 @@ private:
             cluster.seed = given_.seed;
         if (has("preset"))
             cluster.options = raft::presetAt(given_.preset);
-        return setFeatures(cluster.options, given_).map([&explore]() -> Command { return explore; });
+        return setFeatures(cluster.options, given_).transform([&explore]() -> Command { return explore; });
     }
 
     [[nodiscard]] bool has(const char* name) const { return parser_.isSet(QLatin1String(name)); }
@@ -363,7 +365,7 @@ private:
         return names;
     }
 
-    [[nodiscard]] tl::unexpected<raft::Error> unknownOption(QString name, const QStringList& arguments) const {
+    [[nodiscard]] std::unexpected<raft::Error> unknownOption(QString name, const QStringList& arguments) const {
         std::string typed = dashed(name.toStdString());
         // Qt takes "-seed" for four options of one letter.
         if (const QStringList whole =
@@ -380,7 +382,7 @@ private:
     }
 
     /// Why parsing failed. For a missing or unexpected value, Qt names the option only inside its error text.
-    [[nodiscard]] tl::unexpected<raft::Error> parseError(const QStringList& arguments) const {
+    [[nodiscard]] std::unexpected<raft::Error> parseError(const QStringList& arguments) const {
         for (const Option& option : options_) {
             const std::string name = dashed(option.name);
             if (parser_.errorText().contains(QString::fromStdString("'" + name + "'")))

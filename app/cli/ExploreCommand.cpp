@@ -199,7 +199,7 @@ struct Stall {
 };
 
 raft::Expected<Stall> searchStall(const Job& job, const Watch& watch) {
-    return raft::explore::StallSearch::begin(job.start.cluster).map([&watch](raft::explore::StallSearch search) {
+    return raft::explore::StallSearch::begin(job.start.cluster).transform([&watch](raft::explore::StallSearch search) {
         const bool hasEnded = runTask(
             search, [&watch] { return watch.reasonToStop().empty(); }, 1);
         return Stall{{search.finding(), hasEnded ? nameOfEnding(search.finding().ending) : watch.reasonToStop(),
@@ -379,8 +379,10 @@ int searchAllRuns(const ExploreArguments& arguments, Job& job) {
     job.allowed =
         raft::explore::listOfLimits(outcome.finding.limits, raft::explore::usualLimits(job.start.cluster, job.goal));
     std::optional<Stall> stall;
-    if (wantsVerdict(job) && !outcome.finding.witness)
-        searchStall(job, watch).map([&stall](Stall found) { stall = std::move(found); });
+    if (wantsVerdict(job) && !outcome.finding.witness) {
+        if (auto found = searchStall(job, watch))
+            stall = std::move(*found);
+    }
     printResult(job, outcome, stall, arguments.asJson);
     std::fflush(stdout);
     const raft::explore::Finding& finding = outcome.finding;

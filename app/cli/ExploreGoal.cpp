@@ -23,7 +23,7 @@ using raft::explore::Goal;
 
 std::string inQuotes(const QString& text) { return "\"" + raft::shortened(text.toStdString(), 60) + "\""; }
 
-tl::unexpected<raft::Error> badGoal(const std::string& problem, const std::string& allowed) {
+std::unexpected<raft::Error> badGoal(const std::string& problem, const std::string& allowed) {
     return raft::failure("--until", raft::Text("%1", {problem}), raft::Text("allowed: %1", {allowed}));
 }
 
@@ -58,7 +58,7 @@ raft::Expected<Goal> goalOfLogs(const QString& text, const raft::Cluster& cluste
     for (const raft::explore::WrittenLog& log : written->logs) {
         const auto server = serverOf(log, cluster, usesNames);
         if (!server)
-            return tl::unexpected(server.error());
+            return std::unexpected(server.error());
         if (!seen.insert(*server))
             return badGoal(cluster.nameOf(*server) + " has two logs", "one log per server");
         wanted.logs.push_back({*server, log.terms, log.isOpen});

@@ -25,7 +25,7 @@ namespace raftarium::exploring {
 
 namespace {
 
-tl::unexpected<raft::Error> badArgument(const char* option, const std::string& problem, const std::string& allowed) {
+std::unexpected<raft::Error> badArgument(const char* option, const std::string& problem, const std::string& allowed) {
     return raft::failure(option, raft::Text("%1", {problem}), raft::Text("allowed: %1", {allowed}));
 }
 
@@ -155,7 +155,7 @@ raft::Expected<void> takeQuestion(Job& job, const ExploreArguments& arguments) {
     raft::explore::TableNotes notes;
     auto wanted = readGoal(arguments.until, cluster, notes);
     if (!wanted)
-        return tl::unexpected(wanted.error());
+        return std::unexpected(wanted.error());
     job.goal = std::move(*wanted);
     if (auto taken = takeTable(job, arguments, notes); !taken)
         return taken;

@@ -19,7 +19,7 @@
 
 namespace raftarium {
 
-tl::expected<raft::OpenedFile, Problems> openInput(const QString& file) {
+std::expected<raft::OpenedFile, Problems> openInput(const QString& file) {
     if (const QString name = shippedInPlaceOf(file); !name.isEmpty()) {
         const std::string run = shippedScenarioText(name);
         return run.empty() ? raft::OpenedFile{raft::FileKind::lessons, shippedLessonText(name)}
@@ -34,14 +34,14 @@ tl::expected<raft::OpenedFile, Problems> openInput(const QString& file) {
         for (const QString& scenario : scenariosReadAsGbk(opened->text, QFileInfo(file).absolutePath()))
             printLine(systemName(scenario) + ": warning: " + raft::kReadAsGbk, stderr);
     }
-    return std::move(opened).map_error([](raft::Error error) {
+    return std::move(opened).transform_error([](raft::Error error) {
         error.where.clear();
         return Problems{std::move(error)};
     });
 }
 
-tl::expected<raft::Scenario, Problems> loadScenario(const QString& file) {
-    return openInput(file).and_then([&file](const raft::OpenedFile& found) -> tl::expected<raft::Scenario, Problems> {
+std::expected<raft::Scenario, Problems> loadScenario(const QString& file) {
+    return openInput(file).and_then([&file](const raft::OpenedFile& found) -> std::expected<raft::Scenario, Problems> {
         if (found.kind == raft::FileKind::run || shippedInPlaceOf(file).isEmpty())
             return found.run();
         return raft::readLessons(found.text).and_then([&file](const std::vector<raft::Lesson>& lessons) {
@@ -75,18 +75,18 @@ static Problems errorsOfLecture(const std::vector<raft::PlayedLesson>& lessons) 
     return errors;
 }
 
-tl::expected<FileContent, Problems> loadContent(const QString& file) {
+std::expected<FileContent, Problems> loadContent(const QString& file) {
     const auto found = openInput(file);
     if (!found)
-        return tl::unexpected(found.error());
+        return std::unexpected(found.error());
     if (found->kind == raft::FileKind::run)
-        return found->run().map([](raft::Scenario&& run) { return FileContent{std::move(run)}; });
+        return found->run().transform([](raft::Scenario&& run) { return FileContent{std::move(run)}; });
     LessonsInFile read = playLessons(file, found->text);
     const raft::LessonFile parsed = raft::readLessonFile(found->text).value_or(raft::LessonFile());
     const bool isLecture = parsed.kind == raft::LessonFileKind::lecture;
     if (Problems errors = isLecture ? errorsOfLecture(read.lessons) : read.problems; !errors.empty()) {
         printNotices(file, parsed.notices);
-        return tl::unexpected(std::move(errors));
+        return std::unexpected(std::move(errors));
     }
     FileContent content{{}, std::move(read.lessons)};
     const QString shipped = shippedInPlaceOf(file);

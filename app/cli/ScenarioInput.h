@@ -7,8 +7,8 @@
 #include "raftcore/loading/OpenFile.h"
 
 #include <QStringList>
+#include <expected>
 #include <optional>
-#include <tl/expected.hpp>
 #include <vector>
 
 /// Opens and checks the files named on the command line.
@@ -18,10 +18,10 @@ namespace raftarium {
 using Problems = std::vector<raft::Error>;
 
 /// Opens a file of any kind. The problems omit the file name, which `printErrors` adds.
-tl::expected<raft::OpenedFile, Problems> openInput(const QString& file);
+std::expected<raft::OpenedFile, Problems> openInput(const QString& file);
 
 /// Loads a scenario, also from a recording or an exported page.
-tl::expected<raft::Scenario, Problems> loadScenario(const QString& file);
+std::expected<raft::Scenario, Problems> loadScenario(const QString& file);
 
 /// The branch that `--branch` names, or the first if `wanted` is empty. If there is none, prints why.
 std::optional<std::string> branchIn(const raft::Scenario& scenario, const std::string& wanted);
@@ -36,7 +36,7 @@ struct FileContent {
     std::vector<raft::FileNotice> notices{};
 };
 /// Prints the notices.
-tl::expected<FileContent, Problems> loadContent(const QString& file);
+std::expected<FileContent, Problems> loadContent(const QString& file);
 
 /// Prints each as a warning, after the file name.
 void printNotices(const QString& file, const std::vector<raft::FileNotice>& notices);

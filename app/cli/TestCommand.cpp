@@ -131,7 +131,7 @@ static raft::Expected<void> saveRun(const raft::Trial& trial, const TestArgument
         recording.view = R"({"moment":{"branch":"main","event":)" + raft::number(trial.failure->event + 1) + "}}";
     const auto text = raft::writeRecording(recording);
     if (!text)
-        return tl::unexpected(text.error());
+        return std::unexpected(text.error());
     return raft::saveFile(systemName(arguments.saved), *text);
 }
 

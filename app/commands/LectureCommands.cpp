@@ -134,7 +134,9 @@ void LectureCommands::addShown() {
         return add(std::move(copy));
     }
     const QString title = document_.title().isEmpty() ? tr("A run of my own") : document_.title();
-    raft::Example example = original && !original->slide ? *original : raft::Example{title.toStdString()};
+    raft::Example example{title.toStdString()};
+    if (original && !original->slide)
+        example = *original;
     example.run = document_.recording();
     if (original || session_.isExcursion())
         example = exampleOfBranch(std::move(example), timeline);

@@ -141,11 +141,11 @@ void LessonCommands::saveResultTo(const QString& path) {
     const QString picture =
         freePath(file.absolutePath() + QLatin1Char('/') + file.completeBaseName() + QStringLiteral(".png"));
     const auto text = raft::writeRecording(run);
-    const auto saved = text ? raft::saveFile(systemName(path), *text) : tl::unexpected(text.error());
+    const auto saved = text ? raft::saveFile(systemName(path), *text) : std::unexpected(text.error());
     ExportSettings settings;
     settings.to = ExportPlace{session_.events(), 0};
     const auto drawn = saved ? exportTo(run, settings, picture, [](double /*share*/) { return true; })
-                             : raft::Expected<QStringList>(tl::unexpected(saved.error()));
+                             : raft::Expected<QStringList>(std::unexpected(saved.error()));
     if (drawn)
         commands_.say(tr("Saved: %1 and %2").arg(file.fileName(), QFileInfo(picture).fileName()));
     else

@@ -61,10 +61,10 @@ static QString folderOfLecture(const QString& path) { return path.isEmpty() ? pa
 static std::string bytesOfLecture(const QString& path) { return raft::loadFile(systemName(path)).value_or(""); }
 
 /// Steps that do not fit their run are only marked, so that their author can mend them here.
-static tl::expected<raft::Lecture, QStringList> lectureIn(const std::string& text, const QString& path) {
+static std::expected<raft::Lecture, QStringList> lectureIn(const std::string& text, const QString& path) {
     const auto read = raft::readLessonFile(text);
     if (!read)
-        return tl::unexpected(errorTexts(read.error()));
+        return std::unexpected(errorTexts(read.error()));
     std::vector<raft::Error> problems;
     std::vector<raft::PlayedLesson> played;
     QStringList errors;
@@ -76,7 +76,7 @@ static tl::expected<raft::Lecture, QStringList> lectureIn(const std::string& tex
         }
     }
     if (!errors.isEmpty())
-        return tl::unexpected(errors);
+        return std::unexpected(errors);
     raft::Lecture lecture = raft::lectureOf(text, played);
     lecture.folder = folderOfLecture(path).toStdString();
     return lecture;
@@ -152,7 +152,7 @@ QStringList LectureDocument::readAgain() {
             return raft::mergeLectures(base_, ours, file->text);
         });
     }
-    auto read = text ? lectureIn(*text, own) : tl::unexpected(QStringList(errorText(text.error())));
+    auto read = text ? lectureIn(*text, own) : std::unexpected(QStringList(errorText(text.error())));
     if (!read)
         return read.error();
     emit rereading();

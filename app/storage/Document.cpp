@@ -194,7 +194,7 @@ void Document::tickStep(const raft::Moment& moment, std::optional<bool> isShown)
     session_.note({QT_TRANSLATE_NOOP("text", "choosing the steps to export"), undo, restore()});
 }
 
-raft::Expected<QByteArray> Document::text() const { return contentFor({}).map(&QByteArray::fromStdString); }
+raft::Expected<QByteArray> Document::text() const { return contentFor({}).transform(&QByteArray::fromStdString); }
 
 raft::Expected<std::string> Document::contentFor(const QString& /*path*/) const {
     return raft::writeRecording(recordingWithEnds());

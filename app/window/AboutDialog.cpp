@@ -48,7 +48,7 @@ AboutDialog::AboutDialog(QWidget* parent) : QDialog(parent) {
         makeText(tr("<p>Raftarium is free software under the GNU General Public Licence, version 3 or later. It comes "
                     "with no warranty.</p><p>It is built with:</p><ul><li>Qt %1 (Widgets, Charts, Svg, DBus): "
                     "LGPL-3.0, Charts GPL-3.0</li><li>Inter, the typeface by The Inter Project Authors: SIL Open Font "
-                    "Licence 1.1</li><li>tl::expected: CC0-1.0</li><li>JSON for Modern C++: MIT</li></ul><p>The "
+                    "Licence 1.1</li><li>JSON for Modern C++: MIT</li></ul><p>The "
                     "protocol: Diego Ongaro and John Ousterhout, “In Search of an Understandable Consensus Algorithm "
                     "(Extended Version)”, 2014; rules and sections are cited from it.</p>")
                      .arg(QString::fromLatin1(qVersion())));

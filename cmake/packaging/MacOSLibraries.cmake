@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Run by CPack: copies Qt and the licences into the bundle, and signs the result without a certificate, as Apple's processors demand.
 
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 set(bundle ${CPACK_TEMPORARY_DIRECTORY}/Raftarium.app)
 # The command line draws with this plugin, which macdeployqt leaves out.
 file(REAL_PATH ${CPACK_RAFTARIUM_QT_PLUGINS}/platforms/libqoffscreen.dylib offscreen)

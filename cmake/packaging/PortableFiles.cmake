@@ -4,7 +4,7 @@
 if(NOT CPACK_GENERATOR STREQUAL TGZ)
   return()
 endif()
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 set(top ${CPACK_TEMPORARY_DIRECTORY})
 
 # Qt 6.10 has renamed this plugin.

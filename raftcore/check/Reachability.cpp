@@ -171,13 +171,13 @@ bool keepsInvariants(const ClusterConfiguration& start) {
     return !refusalOfSnapshots(whole) && !refusalOfInvariants(StartTable(whole, kAnyTerm, {}));
 }
 
-tl::expected<ClusterConfiguration, Refusal> withChosenTerms(ClusterConfiguration start) {
+std::expected<ClusterConfiguration, Refusal> withChosenTerms(ClusterConfiguration start) {
     if (std::any_of(start.servers.begin(), start.servers.end(), isTermMissing) && !isLeadersTermMissing(start) &&
         judgeStart(start).reachable == Reachable::yes)
         return start;
     StartVerdict verdict = verdictOnStart(start);
     if (verdict.reachable == Reachable::no)
-        return tl::unexpected(std::move(verdict.refusal));
+        return std::unexpected(std::move(verdict.refusal));
     for (StartingServer& server : start.servers)
         server.currentTerm = server.currentTerm.value_or(verdict.missingTerm);
     return start;

@@ -70,7 +70,7 @@ bool keepsInvariants(const ClusterConfiguration& start);
 
 /// A valid configuration with its missing terms chosen so that it can be reached, or why none will do. It is unchanged
 /// if the last term of each log will do.
-tl::expected<ClusterConfiguration, Refusal> withChosenTerms(ClusterConfiguration start);
+std::expected<ClusterConfiguration, Refusal> withChosenTerms(ClusterConfiguration start);
 
 /// "Raft cannot reach this start:" and the reason, without a full stop.
 Text unreachableText(const Refusal& refusal);

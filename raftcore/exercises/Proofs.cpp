@@ -113,7 +113,7 @@ Expected<Scenario> proofOf(const Exercise& exercise, const Answer& given, const 
     const Kind kind = exercise.id.kind;
     RAFT_ASSERT(kind != Kind::rule);
     if (kind == Kind::logs)
-        return proofOfLogs(exercise, wording).map(asked);
+        return proofOfLogs(exercise, wording).transform(asked);
     const ClusterConfiguration start = explore::withManualTimers(exercise.start);
     const DirectedRun run(start);
     Witness witness = kind == Kind::winners   ? proofOfWinners(exercise, given, run)
@@ -123,7 +123,7 @@ Expected<Scenario> proofOf(const Exercise& exercise, const Answer& given, const 
         for (const Text& more : {Text(QT_TRANSLATE_NOOP("text", "Answer:")), wordsOf(exercise.answer, exercise)})
             addSentences(witness.captions.back().text, more);
     }
-    return explore::recordingOf(start, witness, wording).map(asked);
+    return explore::recordingOf(start, witness, wording).transform(asked);
 }
 
 } // namespace raft::exercises

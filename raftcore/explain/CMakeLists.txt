@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # An event in words, and what people ask about the moment.
 
-raftarium_library(raftcore_explain LESS_INLINING PRECOMPILED core_headers LINKS raftcore_history)
+raftarium_library(raftcore_explain PRECOMPILED core_headers LINKS raftcore_history)

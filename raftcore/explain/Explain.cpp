@@ -84,7 +84,7 @@ Expected<Text> foretell(const Cluster& cluster, std::uint64_t message) {
     Cluster future = cluster;
     Event event;
     if (const auto done = future.act(action::Deliver{{message, {}, 0, 0}}, &event); !done)
-        return tl::unexpected(done.error());
+        return std::unexpected(done.error());
     return explainBriefly(event, future);
 }
 
@@ -104,10 +104,10 @@ Expected<Text> foretell(const Cluster& cluster, const action::Send& send) {
     Cluster future = cluster.withoutDefects();
     Event event;
     if (const auto done = future.act(send, &event); !done)
-        return tl::unexpected(done.error());
+        return std::unexpected(done.error());
     const std::uint64_t id = event.sent.front().id;
     if (const auto done = future.act(action::Deliver{{id, {}, 0, 0}}, &event); !done)
-        return tl::unexpected(done.error());
+        return std::unexpected(done.error());
     Text text = explainBriefly(event, future);
     const std::string server = future.nameOf(send.message.to);
     for (const InFlight& flight : event.sent) {

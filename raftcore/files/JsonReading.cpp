@@ -213,7 +213,7 @@ Expected<Json> readJson(std::string_view text, std::vector<Error>& duplicateKeys
     // For an empty text, some versions of the parser report an error that TreeBuilder doesn't recognize.
     const std::string_view parsed = text.empty() ? " " : text;
     if (!Json::sax_parse(parsed.begin(), parsed.end(), &builder))
-        return tl::unexpected<Error>(builder.error());
+        return std::unexpected<Error>(builder.error());
     return builder.take();
 }
 

@@ -44,7 +44,7 @@ Expected<void> setOption(Options& options, const std::string& text) {
     if (!findings.problems.empty()) {
         Error problem = findings.problems.front();
         problem.where = name;
-        return tl::unexpected(std::move(problem));
+        return std::unexpected(std::move(problem));
     }
     options = set.appliedTo(options);
     return {};

@@ -331,7 +331,7 @@ private:
 
 } // namespace
 
-tl::expected<Scenario, std::vector<Error>> readScenario(std::string_view text) {
+std::expected<Scenario, std::vector<Error>> readScenario(std::string_view text) {
     Findings findings;
     std::vector<Error> problems;
     const auto json = readJson(inUtf8(text), problems);
@@ -340,10 +340,10 @@ tl::expected<Scenario, std::vector<Error>> readScenario(std::string_view text) {
     for (Error& problem : problems)
         findings.add(std::move(problem.where), std::move(problem.problem), std::move(problem.allowed));
     if (!json)
-        return tl::unexpected(std::move(findings.problems));
+        return std::unexpected(std::move(findings.problems));
     Scenario scenario = FileReader(*json, findings).read();
     if (!findings.problems.empty())
-        return tl::unexpected(std::move(findings.problems));
+        return std::unexpected(std::move(findings.problems));
     return scenario;
 }
 
@@ -352,14 +352,14 @@ Expected<Action> readAction(std::string_view text, const ServerSet& servers) {
     Findings findings;
     const auto json = readJson(text, problems);
     if (!json)
-        return tl::unexpected(json.error());
+        return std::unexpected(json.error());
     const Json list = Json::array({*json});
     const std::vector<ScenarioStep> steps = StepReader(servers).steps(JsonValue(list, "", findings));
     if (!findings.problems.empty()) {
         // Strip the index of the one-item list that the action was wrapped in; its author never saw that list.
         Error problem = findings.problems.front();
         problem.where = problem.where.substr(std::min<std::size_t>(2, problem.where.size()));
-        return tl::unexpected(std::move(problem));
+        return std::unexpected(std::move(problem));
     }
     const auto* action = std::get_if<Action>(&steps.front().what);
     if (action == nullptr || !std::holds_alternative<placement::Next>(steps.front().placement))

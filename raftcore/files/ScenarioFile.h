@@ -3,9 +3,9 @@
 
 #include "raftcore/history/scenario/Scenario.h"
 
+#include <expected>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 // Converts a scenario or a recording to the text of a `.raft` file, and back.
@@ -28,7 +28,7 @@ inline constexpr std::size_t kMaximumWaypoints = 64;
 /// line and column if the text is not JSON), what was found and what is allowed, in a line of at most 200 characters.
 /// The cluster of the scenario is valid. No text can crash or hang the reader, or make it use more memory than a small
 /// multiple of the text's size.
-tl::expected<Scenario, std::vector<Error>> readScenario(std::string_view text);
+std::expected<Scenario, std::vector<Error>> readScenario(std::string_view text);
 
 /// Reads one action as a file has it, but without a placement: {"do": "stop", "server": 2}. `servers` are those that it
 /// can name. Errors have a JSON pointer.

@@ -207,7 +207,7 @@ std::string writeScenario(const Scenario& scenario) { return textOf(fileJson(sce
 
 Expected<std::string> writeRecording(const Scenario& recording) {
     if (auto fits = checkSizeLimits(recording); !fits)
-        return tl::unexpected(fits.error());
+        return std::unexpected(fits.error());
     const Json json = fileJson(recording);
     std::string text = textOf(json);
     if (text.size() <= kMaximumJsonBytes && valuesIn(json) <= kMaximumJsonValues)

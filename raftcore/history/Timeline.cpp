@@ -130,7 +130,7 @@ void Timeline::conclude() {
     history.safety_.conclude(history.end_);
 }
 
-Expected<EventRecord> Timeline::act(const Action& action, AtEnd atEnd) {
+Ignorable<EventRecord> Timeline::act(const Action& action, AtEnd atEnd) {
     Cluster after = present_;
     Event event;
     const auto record = after.act(action, listener_ ? &event : nullptr);

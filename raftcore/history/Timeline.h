@@ -78,7 +78,7 @@ public:
     enum class AtEnd : std::uint8_t { continues, branches };
     /// Acts at the present moment; this can be undone. If later events are already known, starts and shows a new
     /// branch.
-    Expected<EventRecord> act(const Action& action, AtEnd atEnd = AtEnd::continues);
+    Ignorable<EventRecord> act(const Action& action, AtEnd atEnd = AtEnd::continues);
     /// Sets the source of the actions among new events. By default, that is the cluster's random faults.
     void setNextAction(NextAction next) { nextAction_ = std::move(next); }
     /// While suspended, that source is ignored: a recording contains its own faults.

@@ -16,7 +16,7 @@ TimelineEditor::TimelineEditor(Timeline& timeline)
 
 Expected<BranchId> TimelineEditor::startBranch(const std::string& name, std::optional<Moment> at) {
     if (auto free = tree_.checkName(name); !free)
-        return tl::unexpected(free.error());
+        return std::unexpected(free.error());
     const Moment before = timeline_.moment();
     timeline_.go(at.value_or(before));
     const BranchId id = timeline_.branchOff(name);

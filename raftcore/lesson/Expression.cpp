@@ -59,7 +59,7 @@ private:
         at_ += sign.size();
         return true;
     }
-    [[nodiscard]] tl::unexpected<Error> unexpected(Text allowed) const {
+    [[nodiscard]] std::unexpected<Error> unexpected(Text allowed) const {
         const std::string rest = shortened(text_.substr(std::min(at_, text_.size())), 30);
         if (rest.empty())
             return failure({}, QT_TRANSLATE_NOOP("text", "the expression ends too early"), std::move(allowed));
@@ -156,7 +156,7 @@ private:
         do {
             auto item = sum();
             if (!item)
-                return tl::unexpected(item.error());
+                return std::unexpected(item.error());
             items.operands.push_back(std::move(*item));
         } while (take(","));
         --depth_;
@@ -183,7 +183,7 @@ private:
                 const bool isCall = next == '(';
                 auto inner = isCall ? values("(", ")") : values("[", "]");
                 if (!inner)
-                    return tl::unexpected(inner.error());
+                    return std::unexpected(inner.error());
                 parts.push_back({Kind::pathPart,
                                  {},
                                  {isCall ? PathPart::Kind::call : PathPart::Kind::place},
@@ -260,7 +260,7 @@ struct Evaluation {
             return ofPath(expression);
         const auto values = ofOperands(expression);
         if (!values)
-            return tl::unexpected(values.error());
+            return std::unexpected(values.error());
         if (kind == Kind::list)
             return asNumbers(*values);
         if (allowsNull && std::find(values->begin(), values->end(), LessonValue()) != values->end()) {
@@ -281,7 +281,7 @@ struct Evaluation {
         for (const Expression& operand : expression.operands) {
             auto value = of(operand);
             if (!value)
-                return tl::unexpected(value.error());
+                return std::unexpected(value.error());
             values.push_back(std::move(*value));
         }
         return values;
@@ -292,7 +292,7 @@ struct Evaluation {
         for (const Expression& each : path.operands) {
             auto values = ofOperands(each);
             if (!values)
-                return tl::unexpected(values.error());
+                return std::unexpected(values.error());
             parts.emplace_back(each.part).values = std::move(*values);
         }
         return names(parts);

@@ -49,7 +49,7 @@ Expected<MessageSelection> messageSelectionOf(const std::string& text) {
     std::size_t at = std::min(text.find(' '), text.size());
     const auto kind = messageKindNamed(std::string_view(text).substr(0, at));
     if (!kind)
-        return tl::unexpected(kind.error());
+        return std::unexpected(kind.error());
     selection.choice.message = *kind;
     while (at < text.size()) {
         const std::size_t end = std::min(text.find(' ', at + 1), text.size());

@@ -206,7 +206,7 @@ private:
 Expected<PlayedQuestion> valueAnswer(const Question& question, const RunFacts& facts, PlayedQuestion played) {
     auto value = evaluate(question.value, facts);
     if (!value)
-        return tl::unexpected(atLine(question.line, value.error()));
+        return std::unexpected(atLine(question.line, value.error()));
     if (*value == LessonValue())
         return failure(lineName(question.line),
                        {QT_TRANSLATE_NOOP("text", "%1 has no value at this moment"), {question.value}});
@@ -236,7 +236,7 @@ Expected<PlayedQuestion> chosenAnswer(const Question& question, const RunFacts& 
     for (std::size_t i = 0; i < question.choices.size(); ++i) {
         const auto isRight = evaluate(question.choices[i].condition, facts);
         if (!isRight)
-            return tl::unexpected(atLine(question.choices[i].line, isRight.error()));
+            return std::unexpected(atLine(question.choices[i].line, isRight.error()));
         if (*isRight != LessonValue(true))
             continue;
         (count == 0 ? played.right : played.alsoRight.emplace_back()) = i;
@@ -376,7 +376,7 @@ Expected<bool> isReached(const LessonGoal& goal, const Timeline& timeline, Event
     if (const auto* expected = std::get_if<Expectation>(&goal))
         return differences(*expected, timeline.present()).empty();
     return evaluate(std::get<std::string>(goal), RunFacts(timeline, since, timeline.present().eventCount()))
-        .map([](const LessonValue& value) { return value == LessonValue(true); });
+        .transform([](const LessonValue& value) { return value == LessonValue(true); });
 }
 
 std::optional<std::size_t> detourTaken(const LessonStep& step, const Timeline& timeline, EventIndex since) {

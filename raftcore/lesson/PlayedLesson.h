@@ -56,7 +56,7 @@ struct PlayedLesson {
 };
 
 /// Finds the scenario that a part of a lesson names, or says what is wrong with it.
-using ScenarioFinder = std::function<tl::expected<Scenario, std::vector<Error>>(const LessonPart& part)>;
+using ScenarioFinder = std::function<std::expected<Scenario, std::vector<Error>>(const LessonPart& part)>;
 
 /// Plays all runs of a lesson. Every problem is added to `problems`, with its line: a moment that never comes, a
 /// mistake in an expression, or no right answer or too many. Its step or question gets it too, and has no valid

@@ -143,7 +143,7 @@ struct Facts {
     [[nodiscard]] EventIndex begin() const { return run.then_.eventCount(); }
     [[nodiscard]] EventIndex end() const { return run.now_.eventCount(); }
 
-    [[nodiscard]] static tl::unexpected<Error> needs(const char* what) {
+    [[nodiscard]] static std::unexpected<Error> needs(const char* what) {
         return failure({}, QT_TRANSLATE_NOOP("text", "the function takes other arguments"),
                        {QT_TRANSLATE_NOOP("text", "allowed: %1"), {what}});
     }
@@ -241,7 +241,7 @@ struct Facts {
             return needs("\"AppendEntries 1>2 term=3\"");
         const auto selection = messageSelectionOf(*text);
         if (!selection)
-            return tl::unexpected(selection.error());
+            return std::unexpected(selection.error());
         if (!run.delivered_) {
             run.delivered_.emplace();
             TimelineCursor cursor(run.timeline_);
@@ -260,13 +260,13 @@ struct Facts {
     }
     /// count("Type from>to field=value"): how many such messages were delivered.
     [[nodiscard]] Result count() const {
-        return selected().map([](const auto& found) { return whole(found.size()); });
+        return selected().transform([](const auto& found) { return whole(found.size()); });
     }
     /// sender(…): the one server that sent all of them.
     [[nodiscard]] Result sender() const {
         const auto found = selected();
         if (!found)
-            return tl::unexpected(found.error());
+            return std::unexpected(found.error());
         for (const Message* each : *found) {
             if (each->from != found->front()->from)
                 return failure({}, QT_TRANSLATE_NOOP("text", "several servers sent such messages"));

@@ -3,4 +3,4 @@
 #   wire/    the JSON lines that such a server reads and writes
 #   trials/  the situations of “Test it”
 
-raftarium_library(raftcore_live LESS_INLINING PRECOMPILED core_headers LINKS raftcore_files)
+raftarium_library(raftcore_live PRECOMPILED core_headers LINKS raftcore_files)

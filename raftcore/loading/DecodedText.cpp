@@ -67,6 +67,6 @@ DecodedText decoded(std::string file) {
     return chinese ? DecodedText{std::move(*chinese), true} : DecodedText{std::move(file)};
 }
 
-Expected<DecodedText> loadText(const std::string& path) { return loadFile(path).map(&decoded); }
+Expected<DecodedText> loadText(const std::string& path) { return loadFile(path).transform(&decoded); }
 
 } // namespace raft

@@ -86,7 +86,7 @@ Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths) {
             if (error)
                 continue;
             if (own > kMaximumLogBytes)
-                return tl::unexpected(fileTooLarge(file, kMaximumLogBytes));
+                return std::unexpected(fileTooLarge(file, kMaximumLogBytes));
             size += own;
         }
         files.insert(files.end(), inside.begin(), inside.end());
@@ -109,7 +109,7 @@ Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths) {
                 return failure(path, text.error().problem);
         }
         if (!text)
-            return tl::unexpected(text.error());
+            return std::unexpected(text.error());
         DecodedText file = decoded(std::move(*text));
         logs.push_back({path, needsDecoding(file.text) ? inUtf8(file.text) : std::move(file.text), file.isGuessed});
     }
@@ -124,18 +124,18 @@ std::string mappingPathFor(const std::string& path) {
     return path.substr(0, point == std::string::npos || point <= name ? path.size() : point) + ".raftmap";
 }
 
-tl::expected<LogReading, std::vector<Error>> readingOf(const std::string& path, const std::string& mapping) {
+std::expected<LogReading, std::vector<Error>> readingOf(const std::string& path, const std::string& mapping) {
     const std::string from = mapping.empty() ? mappingPathFor(path) : mapping;
     const auto text = loadText(from);
     if (!text && mapping.empty())
         return LogReading();
     if (!text)
-        return tl::unexpected(std::vector<Error>{text.error()});
+        return std::unexpected(std::vector<Error>{text.error()});
     auto read = readMapping(text->text);
     if (!read) {
         for (Error& error : read.error())
             error.where = from + (error.where.empty() ? "" : ": ") + error.where;
-        return tl::unexpected(std::move(read.error()));
+        return std::unexpected(std::move(read.error()));
     }
     return LogReading{.mapping = std::move(*read), .isMappingEncodingGuessed = text->isGuessed};
 }

@@ -24,6 +24,6 @@ std::string mappingPathFor(const std::string& path);
 
 /// How to read a log, according to the file at `mapping`, or the one next to the log if `mapping` is empty and there is
 /// one. Errors name the file and the place in it.
-tl::expected<LogReading, std::vector<Error>> readingOf(const std::string& path, const std::string& mapping = {});
+std::expected<LogReading, std::vector<Error>> readingOf(const std::string& path, const std::string& mapping = {});
 
 } // namespace raft

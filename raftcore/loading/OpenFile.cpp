@@ -24,18 +24,18 @@ Expected<WholeLog> logAt(const std::vector<std::string>& paths, const GoOn& keep
                          const std::optional<LogMapping>& mapping = {}) {
     auto logs = loadLogs(paths);
     if (!logs)
-        return tl::unexpected(logs.error());
+        return std::unexpected(logs.error());
     auto how =
-        mapping ? tl::expected<LogReading, std::vector<Error>>(LogReading{{}, mapping, {}}) : readingOf(paths.front());
+        mapping ? std::expected<LogReading, std::vector<Error>>(LogReading{{}, mapping, {}}) : readingOf(paths.front());
     if (!how)
-        return tl::unexpected(how.error().front());
+        return std::unexpected(how.error().front());
     how->keepReading = keepReading;
     return WholeLog{std::move(*logs), std::move(*how)};
 }
 
-Expected<OpenedFile> opened(tl::expected<ComputedLog, std::vector<Error>> run) {
+Expected<OpenedFile> opened(std::expected<ComputedLog, std::vector<Error>> run) {
     if (!run)
-        return tl::unexpected(run.error().front());
+        return std::unexpected(run.error().front());
     OpenedFile file;
     file.isOwn = false;
     file.saysLittle = run->saysLittle;
@@ -48,7 +48,7 @@ Expected<OpenedFile> openLog(const std::vector<std::string>& paths, const Text::
                              const std::optional<LogMapping>& mapping) {
     auto log = logAt(paths, keepReading, mapping);
     if (!log)
-        return tl::unexpected(log.error());
+        return std::unexpected(log.error());
     return opened(computeLog(std::move(log->files), say, log->how));
 }
 
@@ -68,7 +68,7 @@ bool mayBeLog(const std::string& path) {
 
 } // namespace
 
-tl::expected<Scenario, std::vector<Error>> OpenedFile::run() const {
+std::expected<Scenario, std::vector<Error>> OpenedFile::run() const {
     if (logged)
         return *logged;
     return readScenario(text);
@@ -85,8 +85,8 @@ Expected<OpenedFile> openFiles(const std::vector<std::string>& paths, const Text
     if (!text) {
         // A page written by a test program contains no run, but can describe one.
         auto log =
-            content && !isPdf(*content) ? openLog(paths, say, keepReading, mapping) : tl::unexpected(text.error());
-        return log || !saysNothing(log.error()) ? std::move(log) : tl::unexpected(text.error());
+            content && !isPdf(*content) ? openLog(paths, say, keepReading, mapping) : std::unexpected(text.error());
+        return log || !saysNothing(log.error()) ? std::move(log) : std::unexpected(text.error());
     }
     OpenedFile opened;
     DecodedText file = decoded(std::move(*text));
@@ -101,10 +101,10 @@ Expected<OpenedFile> openComparison(const std::vector<std::string>& one, const s
                                     const Text::Wording& say, const GoOn& keepReading) {
     auto first = logAt(one, keepReading);
     if (!first)
-        return tl::unexpected(first.error());
+        return std::unexpected(first.error());
     auto second = logAt(other, keepReading);
     if (!second)
-        return tl::unexpected(second.error());
+        return std::unexpected(second.error());
     return opened(runsOfLogs(std::move(*first), std::move(*second), say));
 }
 

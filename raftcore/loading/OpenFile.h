@@ -38,7 +38,7 @@ struct OpenedFile {
     bool isEncodingGuessed = false;
 
     /// The run; `kind` must be `run`. Errors name the place and what is allowed.
-    [[nodiscard]] tl::expected<Scenario, std::vector<Error>> run() const;
+    [[nodiscard]] std::expected<Scenario, std::vector<Error>> run() const;
 };
 
 /// Reads a file of at most kMaximumFileBytes, and detects its kind from its content, not its name. The log of another

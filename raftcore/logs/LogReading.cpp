@@ -84,10 +84,10 @@ bool hasEvents(std::string_view text) {
 }
 
 /// What `simulate --json` prints is a log, too.
-tl::expected<LogContent, std::vector<Error>> eventsIn(const std::string& text, const LogReading& how) {
+std::expected<LogContent, std::vector<Error>> eventsIn(const std::string& text, const LogReading& how) {
     auto run = readEventLines(text, ClusterConfiguration::ofSize(1, 1), how.keepsText);
     if (!run)
-        return tl::unexpected(std::vector<Error>{run.error()});
+        return std::unexpected(std::vector<Error>{run.error()});
     LogContent content{.form = "events", .lines = run->places.size(), .understood = run->places.size()};
     content.runs.push_back(std::move(*run));
     return content;
@@ -206,8 +206,8 @@ static std::vector<Text> decode(std::vector<LogFile>& files, const LogReading& h
 }
 
 /// Adds the runs of the wanted group; an error if the book has none.
-static tl::expected<LogContent, std::vector<Error>> withRuns(LogContent content, LogBook&& book,
-                                                             const LogReading& how) {
+static std::expected<LogContent, std::vector<Error>> withRuns(LogContent content, LogBook&& book,
+                                                              const LogReading& how) {
     const bool hasLines = !book.lines.empty();
     content.damaged = std::move(book.damaged);
     content.groups = groupsIn(book);
@@ -215,13 +215,13 @@ static tl::expected<LogContent, std::vector<Error>> withRuns(LogContent content,
     std::erase(content.groups, "");
     content.runs = runsIn(std::move(book), group);
     if (content.runs.empty() && !how.group.empty() && hasLines)
-        return tl::unexpected(std::vector<Error>{
+        return std::unexpected(std::vector<Error>{
             {{},
              {QT_TRANSLATE_NOOP("text", "there is no group %1"), {how.group}},
              content.groups.empty() ? Text(QT_TRANSLATE_NOOP("text", "the log names none"))
                                     : Text{QT_TRANSLATE_NOOP("text", "allowed: %1"), {listOf(content.groups)}}}});
     if (content.runs.empty())
-        return tl::unexpected(std::vector<Error>{
+        return std::unexpected(std::vector<Error>{
             {{},
              kSaysNothing,
              QT_TRANSLATE_NOOP("text", "allowed: lines with {\"server\": 1, \"currentTerm\": 3, …}, or text that you "
@@ -232,8 +232,8 @@ static tl::expected<LogContent, std::vector<Error>> withRuns(LogContent content,
     return content;
 }
 
-static tl::expected<LogContent, std::vector<Error>>
-askingForRawLog(tl::expected<LogContent, std::vector<Error>> content) {
+static std::expected<LogContent, std::vector<Error>>
+askingForRawLog(std::expected<LogContent, std::vector<Error>> content) {
     if (!content) {
         if (Error& error = content.error().front(); saysNothing(error))
             error = {{}, kAsksForRawLog, {}};
@@ -245,7 +245,7 @@ askingForRawLog(tl::expected<LogContent, std::vector<Error>> content) {
     return content;
 }
 
-tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files, const LogReading& how) {
+std::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files, const LogReading& how) {
     if (std::any_of(files.begin(), files.end(), [](const LogFile& file) { return isTesterPage(file.text); }))
         return readWithTesterPages(std::move(files), how);
     LogContent content{.remarks = decode(files, how)};
@@ -274,9 +274,9 @@ tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files,
     reader->finish(book);
     reader.reset();
     if (isStopped)
-        return tl::unexpected(std::vector<Error>{whatWasStopped(done)});
+        return std::unexpected(std::vector<Error>{whatWasStopped(done)});
     if (!book.findings.problems.empty())
-        return tl::unexpected(std::move(book.findings.problems));
+        return std::unexpected(std::move(book.findings.problems));
     countLines(files, book, content);
     if (how.countsKinds)
         content.kinds = kindsIn(files, book);

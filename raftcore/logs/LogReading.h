@@ -7,10 +7,10 @@
 #include "raftcore/trace/LogRun.h"
 #include "raftcore/values/Error.h"
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 // Reads the logs of other Raft implementations.
@@ -77,7 +77,7 @@ bool isTraceText(std::string_view text);
 /// Reads the runs in a log. Several files are one log, one file per server, merged by time. Lines of other kinds are
 /// skipped. Errors name the line: any field that is present must be valid. Move large files in: their memory is freed
 /// before the runs are built.
-tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files, const LogReading& how = {});
+std::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files, const LogReading& how = {});
 
 /// Says how many lines, and kinds of lines, were understood.
 Text whatIsUnderstood(const LogContent& content);

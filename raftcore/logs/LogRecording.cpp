@@ -33,13 +33,13 @@ struct ShownRun {
     [[nodiscard]] const std::string& title() const { return log().title.empty() ? files.front() : log().title; }
 };
 
-tl::expected<ShownRun, std::vector<Error>> shownIn(std::vector<LogFile> files, LogReading how) {
+std::expected<ShownRun, std::vector<Error>> shownIn(std::vector<LogFile> files, LogReading how) {
     how.countsKinds = true;
     ShownRun shown;
     shown.files = distinctNames(files);
     auto content = readLog(std::move(files), how);
     if (!content)
-        return tl::unexpected(std::move(content.error()));
+        return std::unexpected(std::move(content.error()));
     shown.content = std::move(*content);
     bool isStopped = false;
     const GoOn mayContinue = [&](EventIndex steps) {
@@ -61,7 +61,7 @@ tl::expected<ShownRun, std::vector<Error>> shownIn(std::vector<LogFile> files, L
     if (!shown.timeline && !isStopped)
         follow(shown.timeline.emplace(shown.log().trace.cluster), shown.log().trace, mayContinue);
     if (isStopped)
-        return tl::unexpected(std::vector<Error>{whatWasStopped(shown.content.lines)});
+        return std::unexpected(std::vector<Error>{whatWasStopped(shown.content.lines)});
     return shown;
 }
 
@@ -190,11 +190,11 @@ Scenario recordingAt(const Timeline& timeline, std::optional<EventIndex> first) 
 
 } // namespace
 
-tl::expected<ComputedLog, std::vector<Error>> computeLog(std::vector<LogFile> files, const Text::Wording& say,
-                                                         const LogReading& how) {
+std::expected<ComputedLog, std::vector<Error>> computeLog(std::vector<LogFile> files, const Text::Wording& say,
+                                                          const LogReading& how) {
     auto shown = shownIn(std::move(files), how);
     if (!shown)
-        return tl::unexpected(std::move(shown.error()));
+        return std::unexpected(std::move(shown.error()));
     const std::optional<EventIndex> first = addCaptions(*shown->timeline, *shown, say);
     Scenario recording = recordingAt(*shown->timeline, first);
     recording.title = shown->title();
@@ -203,13 +203,13 @@ tl::expected<ComputedLog, std::vector<Error>> computeLog(std::vector<LogFile> fi
                        shown->content.form == "words" && !shown->hasActivity};
 }
 
-tl::expected<ComputedLog, std::vector<Error>> runsOfLogs(WholeLog one, WholeLog other, const Text::Wording& say) {
+std::expected<ComputedLog, std::vector<Error>> runsOfLogs(WholeLog one, WholeLog other, const Text::Wording& say) {
     auto first = shownIn(std::move(one.files), one.how);
     if (!first)
-        return tl::unexpected(std::move(first.error()));
+        return std::unexpected(std::move(first.error()));
     auto second = shownIn(std::move(other.files), other.how);
     if (!second)
-        return tl::unexpected(std::move(second.error()));
+        return std::unexpected(std::move(second.error()));
     Timeline timeline = std::move(*first->timeline);
     if (second->log().names.size() > first->log().names.size()) {
         timeline = Timeline(second->log().trace.cluster);

@@ -4,7 +4,7 @@
 #include "raftcore/history/scenario/Scenario.h"
 #include "raftcore/logs/LogReading.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 #include <vector>
 
 // Converts the logs of other Raft implementations into runs that open like any other.
@@ -23,8 +23,8 @@ struct ComputedLog {
 /// told, else the last. Its servers are guests, each wrong step has a caption, and it opens at the first. If no step is
 /// wrong, a caption explains why there was no leader for a long time, or quotes the test program. `say` puts the
 /// captions into words. Errors are those of `readLog`.
-tl::expected<ComputedLog, std::vector<Error>> computeLog(std::vector<LogFile> files, const Text::Wording& say,
-                                                         const LogReading& how = {});
+std::expected<ComputedLog, std::vector<Error>> computeLog(std::vector<LogFile> files, const Text::Wording& say,
+                                                          const LogReading& how = {});
 
 /// A log, and how to read it.
 struct WholeLog {
@@ -34,6 +34,6 @@ struct WholeLog {
 
 /// The runs of two logs in one recording, each as above: the first is the main branch, the second a branch from the
 /// beginning, named after its file. Servers are paired by rank, and take their names from the larger cluster.
-tl::expected<ComputedLog, std::vector<Error>> runsOfLogs(WholeLog one, WholeLog other, const Text::Wording& say);
+std::expected<ComputedLog, std::vector<Error>> runsOfLogs(WholeLog one, WholeLog other, const Text::Wording& say);
 
 } // namespace raft

@@ -342,7 +342,7 @@ void addPage(LogContent& content, const TesterPage& page, std::size_t file, cons
 
 } // namespace
 
-tl::expected<LogContent, std::vector<Error>> readWithTesterPages(std::vector<LogFile> files, const LogReading& how) {
+std::expected<LogContent, std::vector<Error>> readWithTesterPages(std::vector<LogFile> files, const LogReading& how) {
     std::map<std::size_t, TesterPage> pages;
     std::vector<LogFile> logs;
     std::vector<std::size_t> positions;
@@ -354,7 +354,7 @@ tl::expected<LogContent, std::vector<Error>> readWithTesterPages(std::vector<Log
             pages[i] = std::move(*page);
         } else {
             page.error().where = files.size() > 1 ? printable(files[i].name) : std::string();
-            return tl::unexpected(std::vector<Error>{page.error()});
+            return std::unexpected(std::vector<Error>{page.error()});
         }
     }
     auto content = logs.empty() ? LogContent() : readLog(std::move(logs), how);

@@ -140,7 +140,7 @@ public:
     Expected<void> operator()(const action::Deliver& deliver) const {
         const auto id = cluster_.choose(deliver.choice);
         if (!id)
-            return tl::unexpected(id.error());
+            return std::unexpected(id.error());
         const InFlight& flight = *cluster_.findMessage(*id);
         const Message& message = *flight.message;
         if (!flight.arrived && !message.isClients() && cluster_.network().isCut(message.from, message.to))
@@ -547,7 +547,7 @@ private:
     [[nodiscard]] Expected<void> mustBeInFlight(const action::MessageChoice& choice) const {
         const auto id = cluster_.choose(choice);
         if (!id)
-            return tl::unexpected(id.error());
+            return std::unexpected(id.error());
         return {};
     }
 

@@ -521,9 +521,9 @@ private:
     Cluster::EventContext& context_;
 };
 
-Expected<EventRecord> Cluster::act(const Action& action, Event* detail, Extent extent) {
+Ignorable<EventRecord> Cluster::act(const Action& action, Event* detail, Extent extent) {
     if (auto possible = check(action); !possible)
-        return tl::unexpected(possible.error());
+        return std::unexpected(possible.error());
     EventContext context(detail, extent);
     const auto* observe = action.as<action::Observe>();
     const Observation* seen = observe ? observe->what.get() : nullptr;

@@ -198,7 +198,7 @@ void Cluster::advanceTo(Time time) {
 
 void Cluster::begin(EventKind kind, const Due& due, ServerId server, EventContext& context) {
     justEnded_.clear();
-    // Both values are spelled out: Clang 19 finds `= {}` ambiguous when compiling for browsers.
+    // Both values are spelled out: some versions of Clang find `= {}` ambiguous when compiling for browsers.
     justDeleted_ = {0, 0};
     if (context.reportsChanges)
         context.before = hosts_;

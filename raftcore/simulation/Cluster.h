@@ -54,7 +54,7 @@ public:
     /// Lets time pass without an event; `time` is from now() to nextEventTime().
     void advanceTo(Time time);
     /// Carries out an action now, as one event. An impossible action changes nothing and returns an error.
-    Expected<EventRecord> act(const Action& action, Event* detail = nullptr, Extent extent = Extent::full);
+    Ignorable<EventRecord> act(const Action& action, Event* detail = nullptr, Extent extent = Extent::full);
     /// An error that says why the action is impossible now, or nothing.
     [[nodiscard]] Expected<void> check(const Action& action) const;
     /// The same as if no server were a guest.

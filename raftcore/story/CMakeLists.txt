@@ -2,4 +2,4 @@
 # A run in a few plain steps; begin at Narrator.h.
 #   folding/  the same steps merged, shortened and titled, for exports
 
-raftarium_library(raftcore_story LESS_INLINING PRECOMPILED core_headers LINKS raftcore_explain raftcore_trace)
+raftarium_library(raftcore_story PRECOMPILED core_headers LINKS raftcore_explain raftcore_trace)

@@ -6,7 +6,7 @@
 
 namespace raft {
 
-/// A name for std::filesystem. On Windows, GCC 12 would take a plain string for Latin-1.
+/// A name for std::filesystem. On Windows, GCC's library can take a plain string for Latin-1.
 inline std::filesystem::path asPath(const std::string& name) { return std::u8string(name.begin(), name.end()); }
 
 } // namespace raft

@@ -3,7 +3,7 @@
 
 #include "raftcore/system/ChildProcess.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 
 namespace raft {
 
@@ -16,7 +16,7 @@ public:
     };
 
     /// The error is the system's reason.
-    static tl::expected<std::unique_ptr<PipedProcess>, std::string> start(const Launch& launch);
+    static std::expected<std::unique_ptr<PipedProcess>, std::string> start(const Launch& launch);
     virtual ~PipedProcess() = default;
 
     /// Returns how many bytes were taken.

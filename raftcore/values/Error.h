@@ -4,10 +4,10 @@
 #include "raftcore/values/Text.h"
 
 #include <cstdint>
+#include <expected>
 #include <initializer_list>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 // What functions return instead of a value when input was bad: where, what was found, what is allowed.
 
@@ -33,11 +33,18 @@ std::string pointerPart(std::string_view key);
 
 /// A value, or the error that replaces it.
 template <typename T>
-using Expected = tl::expected<T, Error>;
+using Expected = std::expected<T, Error>;
+
+/// An Expected that callers need not look at. For every other one, the compiler warns if they do not.
+template <typename T>
+struct Ignorable : Expected<T> {
+    using std::expected<T, Error>::expected;
+    Ignorable(Expected<T> result) : Expected<T>(std::move(result)) {}
+};
 
 /// An error to return from a function whose result is an Expected.
-inline tl::unexpected<Error> failure(std::string where, Text problem, Text allowed = {}) {
-    return tl::unexpected<Error>(Error{std::move(where), std::move(problem), std::move(allowed)});
+inline std::unexpected<Error> failure(std::string where, Text problem, Text allowed = {}) {
+    return std::unexpected<Error>(Error{std::move(where), std::move(problem), std::move(allowed)});
 }
 
 /// An error unless `value` is from `low`, which is 0 or 1, to `high`. `found` is the problem, with %1 for the value.

@@ -37,7 +37,7 @@ configure() {
         mkdir -p "$folder"
         cmake "${start[@]}" --preset "$preset" "${parts[@]}" >"$folder/configure.log" 2>&1 </dev/null || {
             cat "$folder/configure.log" >&2
-            fail "configuring build/$1 failed"
+            fail "configuring build/$1 failed. It needs GCC 16 and CMake 4.4; docs/installing.md lists the rest"
         }
         touch "$folder/configured"
     fi

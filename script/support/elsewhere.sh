@@ -8,7 +8,7 @@ if [[ -n ${MSYSTEM-} ]]; then
     fail "the scripts are not for Windows; docs/installing.md has the commands for MSYS2"
 elif command -v pacman >/dev/null; then
     installer="sudo pacman -S --needed"
-    needed=(gcc clang lld cmake ninja ccache qt6-base qt6-charts qt6-svg qt6-tools qt6-translations nlohmann-json tl-expected zlib pcre2 md4c
+    needed=(gcc clang lld cmake ninja ccache qt6-base qt6-charts qt6-svg qt6-tools qt6-translations nlohmann-json zlib pcre2 md4c
         minizip noto-fonts-cjk)
     for_tests=(gtest python)
     for_pages=(esbuild wasi-libc wasi-libc++ wasi-libc++abi wasi-compiler-rt)
@@ -16,7 +16,7 @@ elif command -v pacman >/dev/null; then
 elif command -v dnf >/dev/null; then
     installer="sudo dnf install"
     needed=(gcc-c++ clang lld cmake ninja-build ccache qt6-qtbase-devel qt6-qtcharts-devel qt6-qtsvg-devel qt6-linguist
-        qt6-qttranslations json-devel expected-devel zlib-devel pcre2-devel md4c-devel minizip-ng-compat-devel google-noto-sans-cjk-fonts)
+        qt6-qttranslations json-devel zlib-devel pcre2-devel md4c-devel minizip-ng-compat-devel google-noto-sans-cjk-fonts)
     # GoogleTest's files for CMake name the libraries of GoogleMock too.
     for_tests=(gtest-devel gmock-devel python3)
     for_pages=(golang-github-evanw-esbuild)

@@ -21,7 +21,7 @@ FOLDER = tidy.ROOT / "build/macos"
 ON_A_MAC = re.compile(r"(?!.*/linux/)(raftcore|widgets|app|"
                       r"tests/(raftcore|widgets/(scene|page)|support/(core|runs|scene)|tools/(child|soak)))/")
 # The system's include folder also has the C library of Linux, so only these are taken from it.
-LIBRARIES = ("tl", "nlohmann", "gtest", "rapidcheck", "rapidcheck.h", "pcre2.h", "md4c.h", "md4c-html.h", "zlib.h", "zconf.h", "minizip")
+LIBRARIES = ("nlohmann", "gtest", "rapidcheck", "rapidcheck.h", "pcre2.h", "md4c.h", "md4c-html.h", "zlib.h", "zconf.h", "minizip")
 OPTIONS = ("-target", "aarch64-macos", "-O0", "-g0", "-fno-sanitize=all", "-Werror", "-DQT_NO_OPENGL", f"-isystem{FOLDER}/include")
 
 

@@ -50,7 +50,7 @@ def copy_sources() -> None:
 def configure() -> None:
     if (BUILD / "build.ninja").is_file():
         return
-    linker = ["-DCMAKE_EXE_LINKER_FLAGS=-fuse-ld=lld"] if shutil.which("ld.lld") else []
+    linker = ["-DCMAKE_LINKER_TYPE=LLD"] if shutil.which("ld.lld") else []
     subprocess.run(["cmake", "-S", COPY, "-B", BUILD, "-G", "Ninja", "-DRAFTARIUM_GUI=OFF", "-DRAFTARIUM_TESTS=ON",
                     "-DRAFTARIUM_BATCH=1", "-DCMAKE_BUILD_TYPE=Plain", "-DCMAKE_CXX_FLAGS=-O0 -w", *linker],
                    check=True, stdout=subprocess.DEVNULL)

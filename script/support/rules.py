@@ -23,7 +23,7 @@ TEST_FOLDERS = ("raftcore", "widgets", "app", "support", "tools")
 TEST_HEADERS = ("Needs.h", "Places.h", "Sizes.h", "Waiting.h")
 SPDX = "SPDX-License-Identifier: GPL-3.0-or-later"
 SPDX_NAMES = re.compile(r"(\.(cpp|h|cmake|py|sh|js)|CMakeLists\.txt|\.clang-format|\.clang-tidy)$")
-STANDARD_HEADER = re.compile(r"[a-z_]+$|tl/expected\.hpp$")
+STANDARD_HEADER = re.compile(r"[a-z_]+$")
 
 # What each layer may include. The longest folder that fits a file decides.
 QT = re.compile(r"(Qt\w*/)?Q\w+$")

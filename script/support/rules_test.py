@@ -38,7 +38,7 @@ class RulesTest(unittest.TestCase):
 
     def test_a_right_file_passes(self):
         self.assertEqual(self.breaches(
-            raftcore__log__Log_DOT_h=HEADER + "#include <vector>\n#include <tl/expected.hpp>\n// A log; a try is no throw.\n",
+            raftcore__log__Log_DOT_h=HEADER + "#include <vector>\n#include <expected>\n// A log; a try is no throw.\n",
             raftcore__log__Log_DOT_cpp=SPDX + '#include "raftcore/log/Log.h"\nint lengthOf(int x) { return x; }\n',
             widgets__views__View_DOT_cpp=SPDX + '#include "raftcore/log/Log.h"\n#include <QWidget>\n'), [])
 

@@ -47,18 +47,14 @@ class Apt(made_up.System):
         self.write("absent", "libqt6charts6-dev\n")
         self.assertIn("qt6-charts-dev", self.install())
 
-    def test_the_newest_gcc_gets_its_cxx_library(self):
-        self.write("installed", "libgcc-9-dev\nlibgcc-14-dev\nlibgcc-13-dev\nlibstdc++-13-dev\n")
-        self.assertIn("libstdc++-14-dev", self.install())
-
-    def test_so_does_a_gcc_that_comes_with_another_package(self):
-        self.add_stand_ins({"apt-get": APT["apt-get"] + '\n[ "$1" != install ] || echo libgcc-15-dev >>~/installed'})
-        self.assertIn("libstdc++-15-dev", self.install())
+    def test_a_system_without_clang_22_does_without_pages(self):
+        self.write("absent", "clang-22\nlld-22\nlibc++-22-dev-wasm32\nlibclang-rt-22-dev-wasm32\n")
+        self.assertIn("qt6-base-dev", self.install())
 
     def test_without_root_only_needed_packages_stop_it(self):
         names = set(self.install())
         self.add_stand_ins({"id": "echo 1000"})
-        for missing, status in ("esbuild", 0), ("cmake", 2):
+        for missing, status in ("esbuild", 0), ("ninja-build", 2):
             self.write("installed", "\n".join(names - {missing}) + "\n")
             result = self.call("script/setup")
             self.assertEqual(result.returncode, status, result.stderr)

@@ -4,7 +4,7 @@
 
 tidy.py BUILD [--all]
 
-BUILD is a folder configured with Clang; it need not be built. Several sources go into one run, since most of its time goes into
+BUILD is a folder configured with GCC; it need not be built. Several sources go into one run, since most of its time goes into
 reading headers.
 """
 import concurrent.futures
@@ -19,7 +19,7 @@ import sys
 import threading
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-TIDY = "clang-tidy-14"
+TIDY = "clang-tidy-22"
 BATCH = 20
 # How many states the analyzer looks at in one function. It goes first where it has not been. Most tests, and most functions that
 # make JSON, use up any limit: with the usual one of 225,000, each takes seconds.
@@ -29,7 +29,8 @@ Entry = dict[str, str]
 INCLUDE = re.compile(rb'^#include "([^"]+)"', re.MULTILINE)
 # A name that is declared at the beginning of a line, and so outside all classes and functions.
 DECLARED = re.compile(r"^(?!namespace |using namespace )[a-zA-Z][^(={;\n]*? [*&]*(\w+)(?:\(| ?[={]| : )", re.MULTILINE)
-PRECOMPILED = re.compile(r' -Xclang -include(-pch)? -Xclang ("[^"]*"|\S+)')
+# Clang cannot read the headers that GCC has precompiled.
+PRECOMPILED = re.compile(r' -Winvalid-pch -include ("[^"]*"|\S+)')
 
 
 def sources(path: pathlib.Path) -> list[pathlib.Path]:
@@ -130,6 +131,12 @@ def arguments(entry: Entry) -> tuple[str, ...]:
     return tuple(words[:words.index("-o")])
 
 
+@functools.cache
+def gcc_folder(compiler: str) -> pathlib.Path:
+    """Where Clang finds the standard library of this GCC. By itself it would take the system's, which can be too old."""
+    return pathlib.Path(subprocess.check_output([compiler, "-print-libgcc-file-name"], text=True).strip()).parent
+
+
 def arguments_of_all(group: list[Entry]) -> list[str]:
     """Those of the first entry, with the folders of headers and the macros of the others."""
     words = list(arguments(group[0]))
@@ -149,6 +156,7 @@ def run(group: list[Entry]) -> str:
         one = pathlib.Path(group[0]["directory"]) / f"tidy-{threading.get_ident()}.cpp"
         one.write_text("".join(source.read_text() + "\n" for source in sources))
     done = subprocess.run([TIDY, "--quiet", f"--config-file={ROOT / '.clang-tidy'}", str(one), "--", *arguments_of_all(group),
+                           f"--gcc-install-dir={gcc_folder(shlex.split(group[0]['command'])[0])}", "-Wno-sign-conversion",
                            "-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={STATES}"],
                           cwd=group[0]["directory"], capture_output=True, text=True)
     return "" if done.returncode == 0 else f"{done.stdout}{done.stderr}{one}: {TIDY} ended with status {done.returncode}\n"

@@ -17,7 +17,7 @@ FILES = {"app/A.cpp": '#include "app/A.h"\n#include <vector>\nint a();\n', "app/
 
 class ArgumentsTest(unittest.TestCase):
     def test_they_leave_out_the_precompiled_header(self):
-        command = 'clang++ -O1 -Xclang -include-pch -Xclang "/a b/p.pch" -Xclang -include -Xclang /p.hxx -o A.o -c A.cpp'
+        command = 'g++ -O1 -Winvalid-pch -include "/a b/cmake_pch.hxx" -o A.o -c A.cpp'
         self.assertEqual(tidy.arguments({"command": command}), ("-O1",))
 
     def test_a_group_has_the_folders_and_macros_of_all_its_sources(self):

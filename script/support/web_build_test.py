@@ -6,13 +6,12 @@ import unittest
 
 import made_up
 
-PROJECT = """cmake_minimum_required(VERSION 3.25)
+PROJECT = """cmake_minimum_required(VERSION 4.4)
 project(Tiny NONE)
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL wasm32)
   add_custom_target(program ALL COMMAND compile-web ${CMAKE_CXX_FLAGS})
 else()
   set(CMAKE_FIND_USE_CMAKE_SYSTEM_PATH OFF)
-  set(RAFTARIUM_EXPECTED_HEADERS .)
   set(RAFTARIUM_JSON_HEADERS .)
   set(RAFTARIUM_WEB_CLANG $ENV{HOME}/bin/clang++)
   include(cmake/Web.cmake)

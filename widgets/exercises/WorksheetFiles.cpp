@@ -156,7 +156,7 @@ raft::Expected<QStringList> writeWorksheet(const exercises::Worksheet& sheet, co
                                  .and_then([&] { return worksheetContent(sheet, file, side); })
                                  .and_then([&](const QByteArray& content) { return staged.write(file, content); });
         if (!written)
-            return tl::unexpected(written.error());
+            return std::unexpected(written.error());
         if (keepRunning && !keepRunning())
             return cancelled();
     }

@@ -75,7 +75,7 @@ raft::Expected<explore::Start> DisasterSearch::prepare() {
         preparation_.push_back({start.cluster.eventCount(), start.cluster.now(), action});
         const auto record = start.cluster.act(action);
         if (!record)
-            return tl::unexpected(record.error());
+            return std::unexpected(record.error());
         if (start.safety)
             start.safety->observe(start.cluster, *record);
     }

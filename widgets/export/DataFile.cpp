@@ -32,7 +32,7 @@ raft::Expected<void> putEvents(const DataRequest& request, const std::string& he
         const raft::Event happened = cursor.event(request.timeline.branch(), event);
         const auto lines = linesOf(happened, cursor.cluster());
         if (!lines)
-            return tl::unexpected(lines.error());
+            return std::unexpected(lines.error());
         isWanted = request.take(*lines);
         if (event % kPiece == 0 &&
             !request.progress(static_cast<double>(event - request.from) / static_cast<double>(to - request.from)))

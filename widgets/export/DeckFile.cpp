@@ -141,7 +141,7 @@ public:
                               pngFile(toImage(stageAlone(show_.still(position)).sheet, pixels))};
         if (hasClips_ && slide.moves()) {
             if (auto added = addClip(position, pixels, picture, progress); !added)
-                return tl::unexpected(added.error());
+                return std::unexpected(added.error());
         }
         lastStill_ = picture.png;
         const scene::TextPlace title =
@@ -201,7 +201,7 @@ raft::Expected<void> writeDeck(const Slideshow& show, const QString& path, const
     for (std::size_t i = 0; i < slides.size(); ++i) {
         auto page = maker.page(i, progressOfPart(progress, i, slides.size()));
         if (!page)
-            return tl::unexpected(page.error());
+            return std::unexpected(page.error());
         page->notes = QString::fromStdString(slides[i].notes);
         if (auto added = writer.add(*page); !added)
             return added;

@@ -189,7 +189,7 @@ raft::Expected<void> writeSeries(ExportSource& source, const ExportSettings& set
     } else if (const auto steps = exportedSteps(source, progress)) {
         std::ranges::transform(*steps, std::back_inserter(moments), &ExportedStep::moment);
     } else {
-        return tl::unexpected(steps.error());
+        return std::unexpected(steps.error());
     }
     if (moments.size() > kMostPictures)
         return raft::failure(
@@ -202,7 +202,7 @@ raft::Expected<void> writeSeries(ExportSource& source, const ExportSettings& set
             return cancelled();
         const auto picture = pictureOf(source, settings, layout, moments[i], progress);
         if (!picture)
-            return tl::unexpected(picture.error());
+            return std::unexpected(picture.error());
         if (auto written = staged.write(pathInSeries(path, i, moments.size()), *picture); !written)
             return written;
     }
@@ -212,7 +212,7 @@ raft::Expected<void> writeSeries(ExportSource& source, const ExportSettings& set
 raft::Expected<void> writeAll(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                               const QString& path, StagedFiles& staged, const ExportProgress& progress) {
     const auto keep = [&](const raft::Expected<QByteArray>& content) -> raft::Expected<void> {
-        return content ? staged.write(path, *content) : tl::unexpected(content.error());
+        return content ? staged.write(path, *content) : std::unexpected(content.error());
     };
     const bool isPicture = format.kind == ExportKind::picture || format.kind == ExportKind::storyboard;
     if (isPicture && namesSeries(path) && !settings.handout)

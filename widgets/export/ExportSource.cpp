@@ -29,11 +29,11 @@ ExportProgress progressOfPart(const ExportProgress& whole, std::size_t position,
     };
 }
 
-tl::unexpected<raft::Error> cancelled() { return raft::failure("", kCancelled); }
+std::unexpected<raft::Error> cancelled() { return raft::failure("", kCancelled); }
 
 bool isCancelled(const raft::Error& error) { return error.problem.source == kCancelled; }
 
-tl::unexpected<raft::Error> noStepIsTicked() {
+std::unexpected<raft::Error> noStepIsTicked() {
     return raft::failure("", QT_TRANSLATE_NOOP("text", "no step is ticked, so there is nothing to show"));
 }
 
@@ -47,7 +47,7 @@ raft::Expected<std::unique_ptr<ExportSource>>
 ExportSource::make(const raft::Scenario& scenario, const ExportSettings& settings, const ExportProgress& progress) {
     std::unique_ptr<ExportSource> source(new ExportSource(scenario, settings));
     if (auto opened = source->open(progress); !opened)
-        return tl::unexpected(opened.error());
+        return std::unexpected(opened.error());
     return source;
 }
 
@@ -164,7 +164,7 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
     if (isStopped)
         return cancelled();
     if (result.status == raft::RunStatus::impossible || result.status == raft::RunStatus::notReached)
-        return tl::unexpected(result.problems.front());
+        return std::unexpected(result.problems.front());
     std::string names;
     std::optional<raft::BranchId> branch;
     for (const raft::BranchInfo& info : timeline_.tree().branches()) {
@@ -197,7 +197,7 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
     const auto from = find("--from", settings_.from, 0, progress);
     const auto to = from ? find("--to", settings_.to, std::max(*from, timeline_.history().known()), progress) : from;
     if (!to)
-        return tl::unexpected(to.error());
+        return std::unexpected(to.error());
     if (*from > *to)
         return raft::failure("--to", QT_TRANSLATE_NOOP("text", "this is before the start"),
                              QT_TRANSLATE_NOOP("text", "allowed: a later moment"));
@@ -212,7 +212,7 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
     if (settings_.preview) {
         const auto preview = find("--preview", settings_.preview, 0, progress);
         if (!preview)
-            return tl::unexpected(preview.error());
+            return std::unexpected(preview.error());
         preview_ = *preview;
     }
     takeView();

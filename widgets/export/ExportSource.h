@@ -18,9 +18,9 @@ using ExportProgress = std::function<bool(double share)>;
 /// The progress within one of `count` equal parts of the work. `whole` must outlive the result.
 ExportProgress progressOfPart(const ExportProgress& whole, std::size_t position, std::size_t count);
 
-tl::unexpected<raft::Error> cancelled();
+std::unexpected<raft::Error> cancelled();
 bool isCancelled(const raft::Error& error);
-tl::unexpected<raft::Error> noStepIsTicked();
+std::unexpected<raft::Error> noStepIsTicked();
 
 /// The room that the longest log needs for its commands, counted in entries as short as "x=1".
 raft::Index widthOfLogs(const raft::Cluster& cluster);

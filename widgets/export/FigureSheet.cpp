@@ -271,7 +271,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     constexpr double kCaptionSize = 14;
     const auto moments = exportedSteps(source, progress, StepsFor::figure);
     if (!moments)
-        return tl::unexpected(moments.error());
+        return std::unexpected(moments.error());
     if (moments->size() > kLetters)
         return raft::failure(
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},

@@ -154,7 +154,7 @@ raft::Expected<void> LectureVideo::addExample(const raft::Example& example, cons
     run.settings.ownTitle = example.title;
     auto source = ExportSource::make(run.scenario, run.settings, progress);
     if (!source)
-        return tl::unexpected(source.error());
+        return std::unexpected(source.error());
     run.source = std::move(*source);
     const raft::Screens screens = raft::screensOf(example, run.source->timeline(), raft::Misfits::leftOut);
     ScreenScript script(*run.source, settings.rate.value_or(format.rate), screens.all.front().moment);
@@ -168,7 +168,7 @@ raft::Expected<void> LectureVideo::addExample(const raft::Example& example, cons
     const bool hasNoText = !example.hasTexts();
     // A teacher plays such a run by hand. A video has nobody to do that, and tells its story.
     if (hasNoText && run.source->to() > 0)
-        return videoOf(*run.source, run.settings, format, progress).map([&](scene::VideoScript&& story) {
+        return videoOf(*run.source, run.settings, format, progress).transform([&](scene::VideoScript&& story) {
             clips_.all.push_back({run.source.get(), std::move(story)});
         });
     script.show({example.title}, hasNoText ? kTimeToThink : 0);

@@ -138,7 +138,7 @@ raft::Expected<scene::PageSettings> pageSettings(ExportSource& source, const Exp
     scene::PageSettings page;
     const auto steps = stepsOfPage(source, settings, progress);
     if (!steps)
-        return tl::unexpected(steps.error());
+        return std::unexpected(steps.error());
     for (const ExportedStep& step : *steps) {
         // An author who sets a speed wants the run as it was.
         if (step.isShown() && !settings.speed)
@@ -304,13 +304,13 @@ raft::Expected<QByteArray> pageFile(ExportSource& source, const ExportSettings& 
                                     const ExportProgress& progress) {
     const auto program = browserProgram("run", progress);
     if (!program)
-        return tl::unexpected(program.error());
+        return std::unexpected(program.error());
     const auto run = runText(source, settings.wholeRun);
     if (!run)
-        return tl::unexpected(run.error());
+        return std::unexpected(run.error());
     const auto page = pageSettings(source, settings, progress);
     if (!page)
-        return tl::unexpected(page.error());
+        return std::unexpected(page.error());
     if (!progress(0.2))
         return cancelled();
     return assembled(
@@ -339,7 +339,7 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
             return cancelled();
         const auto source = ExportSource::make(*played.parts[part].scenario, settings, progress);
         if (!source)
-            return tl::unexpected(source.error());
+            return std::unexpected(source.error());
         scene::SheetLook look = (*source)->look({960, 540}, {});
         look.parts = {scene::Part::stage};
         look.options.layout =
@@ -432,10 +432,10 @@ static raft::Expected<QByteArray> pageOfSteps(const raft::PlayedLesson& played, 
                                               const ExportSettings& settings, const ExportProgress& progress) {
     const auto program = browserProgram("lesson", progress);
     if (!program)
-        return tl::unexpected(program.error());
+        return std::unexpected(program.error());
     const auto board = lessonBoard(played, !templates.isEmpty(), settings, progress);
     if (!board)
-        return tl::unexpected(board.error());
+        return std::unexpected(board.error());
     const std::string text = raft::jsonText(raft::writeLesson(wholeLesson(played)));
     const std::string layout =
         settings.layout

@@ -59,7 +59,7 @@ QByteArray pngFile(QImage image, const std::optional<QSizeF>& paper) {
     return !image.isNull() && image.save(&buffer, "PNG") ? content : QByteArray();
 }
 
-tl::unexpected<raft::Error> tooManyPixels() {
+std::unexpected<raft::Error> tooManyPixels() {
     return raft::failure("--size", QT_TRANSLATE_NOOP("text", "there is not enough memory for that many pixels"),
                          QT_TRANSLATE_NOOP("text", "allowed: a smaller picture, or .svg"));
 }
@@ -233,7 +233,7 @@ raft::Expected<QByteArray> pictureOf(ExportSource& source, const ExportSettings&
         const auto sheet = settings.handout ? panelsOf(source, settings, layout, progress)
                                             : figureOf(source, settings, layout, moment);
         if (!sheet)
-            return tl::unexpected(sheet.error());
+            return std::unexpected(sheet.error());
         const PictureForm form = settings.handout || settings.hasLegend ? fittedTo(layout.form, *sheet) : layout.form;
         const std::string title = layout.isSeries ? source.captionAt(moment) : source.title();
         content = pictureFile(*sheet, form, title, &source.maker());

@@ -35,7 +35,7 @@ QByteArray pictureFile(const scene::Sheet& sheet, const PictureForm& form, const
 QByteArray pngFile(QImage image, const std::optional<QSizeF>& paper = {});
 
 /// The error for a picture that came out empty.
-tl::unexpected<raft::Error> tooManyPixels();
+std::unexpected<raft::Error> tooManyPixels();
 
 /// Draws the charts of a run up to its current moment, or of one time span, in an area of this size. Call it only on
 /// the GUI thread.

@@ -68,7 +68,7 @@ raft::Expected<SlideRun*> Slideshow::open(raft::Scenario scenario, ExportSetting
     SlideRun& run = runs_.emplace_back(SlideRun{std::move(scenario), std::move(settings)});
     auto source = ExportSource::make(run.scenario, run.settings, progress);
     if (!source)
-        return tl::unexpected(source.error());
+        return std::unexpected(source.error());
     run.source = std::move(*source);
     run.look = run.source->look(pixels_, {});
     return &run;
@@ -90,11 +90,11 @@ void Slideshow::addStage(Slide slide) {
 raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSeries, const ExportProgress& progress) {
     const auto run = open(scenario, settings_, progress);
     if (!run)
-        return tl::unexpected(run.error());
+        return std::unexpected(run.error());
     ExportSource& source = *(*run)->source;
     const auto moments = exportedSteps(source, progress);
     if (!moments)
-        return tl::unexpected(moments.error());
+        return std::unexpected(moments.error());
     if (moments->size() > kMostSlides)
         return raft::failure(
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
@@ -154,7 +154,7 @@ raft::Expected<void> Slideshow::addExample(raft::Example example, const std::str
         own.layout = scene::layoutOf(example.part(), example.run.view);
     const auto run = open(example.run, own, progress);
     if (!run)
-        return tl::unexpected(run.error());
+        return std::unexpected(run.error());
     ExportSource& source = *(*run)->source;
     const raft::Screens screens = raft::screensOf(example, source.timeline(), raft::Misfits::leftOut);
     const std::size_t first = slides_.size();

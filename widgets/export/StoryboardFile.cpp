@@ -99,7 +99,7 @@ public:
     raft::Expected<QByteArray> file(const ExportProgress& progress) {
         const auto run = runText(source_, settings_.wholeRun);
         if (!run)
-            return tl::unexpected(run.error());
+            return std::unexpected(run.error());
         std::vector<ExportedStep> moments;
         if (settings_.each == ExportEach::event) {
             for (const raft::EventIndex events : source_.notable())
@@ -107,7 +107,7 @@ public:
         } else if (auto steps = exportedSteps(source_, progress)) {
             moments = std::move(*steps);
         } else {
-            return tl::unexpected(steps.error());
+            return std::unexpected(steps.error());
         }
         if (moments.size() > kMostPrinted)
             return raft::failure("--from",

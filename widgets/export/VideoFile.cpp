@@ -252,7 +252,7 @@ private:
     }
 
     /// Why ffmpeg failed. The error names the user's file instead of the temporary one at `path`.
-    [[nodiscard]] tl::unexpected<raft::Error> failed(Encoder& encoder, const QString& path) {
+    [[nodiscard]] std::unexpected<raft::Error> failed(Encoder& encoder, const QString& path) {
         const QString complaints = encoder.complaints();
         // If an encoder is missing, ffmpeg may reject its options before it rejects its name.
         for (const char* words : {"Unknown encoder", "Unrecognized option", "while opening encoder"})

@@ -18,7 +18,7 @@ namespace {
 /// How long an event-by-event video pauses at a caption, in seconds.
 constexpr double kCaptionPause = 2;
 
-tl::unexpected<raft::Error> wrongLength(double least, double most) {
+std::unexpected<raft::Error> wrongLength(double least, double most) {
     const auto shown = [](double number) { return raft::number(static_cast<std::int64_t>(number)); };
     return raft::failure(
         "--length", QT_TRANSLATE_NOOP("text", "this stretch cannot have that length"),
@@ -137,7 +137,7 @@ raft::Expected<scene::VideoScript> tickedScript(ExportSource& source, const Expo
                                                 const ExportProgress& progress) {
     auto steps = listedSteps(source, progress, StepsFor::video);
     if (!steps)
-        return tl::unexpected(steps.error());
+        return std::unexpected(steps.error());
     const auto goesOn = [&] { return progress(0); };
     scene::ScriptPlan plan = proposedPlan(source, settings, *steps);
     plan.rate = rate;
@@ -203,7 +203,7 @@ raft::Expected<void> addEndings(ExportSource& source, const ExportSettings& sett
             return videoOf(*each, own, format, progress);
         });
         if (!other)
-            return tl::unexpected(other.error());
+            return std::unexpected(other.error());
         video.endings.push_back({branch.id, other->from, other->to, std::move(other->hidden)});
         for (scene::VideoFrame frame : other->frames) {
             frame.text += frame.text > 0 ? video.texts.size() : 0;
@@ -268,7 +268,7 @@ raft::Expected<scene::VideoScript> videoOf(ExportSource& source, const ExportSet
     } else {
         auto frames = everything(source, settings, rate, goesOn);
         if (!frames)
-            return tl::unexpected(frames.error());
+            return std::unexpected(frames.error());
         video.frames = std::move(*frames);
         video.from = source.from();
         video.to = source.to();
@@ -276,7 +276,7 @@ raft::Expected<scene::VideoScript> videoOf(ExportSource& source, const ExportSet
             addOpening(source, rate, video);
     }
     if (auto added = addEndings(source, settings, format, progress, video); !added)
-        return tl::unexpected(added.error());
+        return std::unexpected(added.error());
     if (!progress(0))
         return cancelled();
     if (video.frames.size() <= scene::kLongestVideo)

@@ -48,9 +48,9 @@ public:
         return tr("%1 is not a lab: it has neither raft/raft.go nor raft1/raft.go, also not below src.").arg(folder);
     }
 
-    tl::expected<std::shared_ptr<const raft::LiveProgram>, Problems> start(const std::function<bool()>& keepRunning) {
+    std::expected<std::shared_ptr<const raft::LiveProgram>, Problems> start(const std::function<bool()>& keepRunning) {
         if (Problems problems = build(keepRunning); !problems.isEmpty())
-            return tl::unexpected(std::move(problems));
+            return std::unexpected(std::move(problems));
         // One thread without preemption, so that the same inputs give the same outputs. Files that a lab writes stay
         // out of its folder.
         raft::Launch launch{{systemName(place_->filePath(QStringLiteral("server")))},
@@ -74,8 +74,8 @@ public:
                 program = std::move(other);
         }
         if (!program && places.isHandout)
-            return tl::unexpected(Problems{sayText(places.firstStep()), sayText(program.error().problem)});
-        return program.map_error(&LabBuild::notStarted);
+            return std::unexpected(Problems{sayText(places.firstStep()), sayText(program.error().problem)});
+        return program.transform_error(&LabBuild::notStarted);
     }
 
     static Problems notStarted(const raft::Error& error) {
@@ -234,16 +234,16 @@ QString argumentsFor(const raft::ProgramSource& source) {
     return words.join(QLatin1Char(' '));
 }
 
-tl::expected<std::shared_ptr<const raft::LiveProgram>, QStringList>
+std::expected<std::shared_ptr<const raft::LiveProgram>, QStringList>
 startOwnRaft(const raft::ProgramSource& source, const std::function<bool()>& keepRunning) {
     if (!source.command.empty())
         return startProgram({source.command, source.folder, {"PYTHONUNBUFFERED=1", "PYTHONUTF8=1"}}, {}, nullptr,
                             keepRunning)
-            .map_error(&LabBuild::notStarted);
+            .transform_error(&LabBuild::notStarted);
     const QString folder = QFile::decodeName(source.folder.c_str());
     const QString file = raftFileIn(folder);
     if (file.isEmpty())
-        return tl::unexpected(Problems(LabBuild::missingLab(folder)));
+        return std::unexpected(Problems(LabBuild::missingLab(folder)));
     return LabBuild(file).start(keepRunning);
 }
 

@@ -6,8 +6,8 @@
 
 #include <QStringList>
 
+#include <expected>
 #include <functional>
-#include <tl/expected.hpp>
 
 /// The user's own Raft: a lab of MIT's course, or a command.
 namespace raftarium {
@@ -24,7 +24,7 @@ QString argumentsFor(const raft::ProgramSource& source);
 /// Builds the program if it is a lab, and does a trial run. That takes seconds, so don't call it on the window's
 /// thread. On failure, returns a sentence followed by the compiler's output, if any. `keepRunning` can stop both,
 /// and can be empty.
-tl::expected<std::shared_ptr<const raft::LiveProgram>, QStringList>
+std::expected<std::shared_ptr<const raft::LiveProgram>, QStringList>
 startOwnRaft(const raft::ProgramSource& source, const std::function<bool()>& keepRunning = {});
 
 } // namespace raftarium

@@ -27,7 +27,7 @@ void LessonDraft::begin(const QString& text, Runs runs) {
 
 QStringList LessonDraft::openCopy(const QString& copy, const QString& path) {
     const auto bytes = raft::loadFile(systemName(copy));
-    const auto file = bytes.and_then(raft::runInFile).map(&raft::decoded);
+    const auto file = bytes.and_then(raft::runInFile).transform(&raft::decoded);
     if (!file)
         return {errorText(file.error())};
     begin(QString::fromStdString(raft::inUtf8(file->text))

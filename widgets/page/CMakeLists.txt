@@ -5,7 +5,7 @@ set(page_headers core_headers)
 if(NOT raftarium_in_browser)
   # Only the browser's build of this has to be fast.
   set(page_headers plain_headers)
-  raftarium_precompiled(plain_headers Core.h UNOPTIMISED LINKS tl::expected nlohmann_json::nlohmann_json)
+  raftarium_precompiled(plain_headers Core.h UNOPTIMISED LINKS nlohmann_json::nlohmann_json)
 endif()
 raftarium_library(widgets_page PRECOMPILED ${page_headers} LINKS raftcore_logs widgets_scene)
 

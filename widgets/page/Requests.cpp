@@ -254,16 +254,16 @@ struct Answering {
         link.lesson_.reset();
     }
     /// Opens a log, using what is known about the meaning of its lines.
-    tl::expected<raft::Scenario, std::vector<raft::Error>> openLog(const std::vector<raft::LogFile>& logs) const {
+    std::expected<raft::Scenario, std::vector<raft::Error>> openLog(const std::vector<raft::LogFile>& logs) const {
         auto how = raft::readingOf(logs, text(said, "mapping"), keptMappings());
         if (!how)
-            return tl::unexpected(std::move(how.error()));
+            return std::unexpected(std::move(how.error()));
         answer["isExplained"] = how->mapping.has_value();
         link.how_ = std::move(*how);
         auto log = raft::computeLog(
             logs, [this](const std::string& words) { return link.words_.translated(words); }, link.how_);
         if (!log)
-            return tl::unexpected(std::move(log.error()));
+            return std::unexpected(std::move(log.error()));
         answer["saysLittle"] = log->saysLittle;
         return std::move(log->recording);
     }

@@ -9,4 +9,4 @@
 #   panels/    the table of logs, the board, the timeline strip and cards
 #   sheet/     several pictures on one, as videos and pages show them
 
-raftarium_library(widgets_scene LESS_INLINING PRECOMPILED core_headers LINKS raftcore_exercises raftcore_library raftcore_story)
+raftarium_library(widgets_scene PRECOMPILED core_headers LINKS raftcore_exercises raftcore_library raftcore_story)

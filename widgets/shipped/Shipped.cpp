@@ -198,19 +198,19 @@ QStringList scenariosReadAsGbk(const std::string& lessons, const QString& folder
 }
 
 raft::ScenarioFinder scenariosFrom(const QString& folder) {
-    using Found = tl::expected<raft::Scenario, std::vector<raft::Error>>;
+    using Found = std::expected<raft::Scenario, std::vector<raft::Error>>;
     return [folder](const raft::LessonPart& part) -> Found {
         if (!part.run.empty())
             return raft::readScenario(part.run);
         if (const QString path = fileOfScenario(part, folder); !path.isEmpty()) {
             const auto text = raft::loadText(systemName(path));
             if (!text)
-                return tl::unexpected(std::vector<raft::Error>{text.error()});
+                return std::unexpected(std::vector<raft::Error>{text.error()});
             return raft::readScenario(text->text);
         }
         if (auto shipped = shippedScenario(QString::fromStdString(part.scenario)))
             return std::move(*shipped);
-        return tl::unexpected(std::vector<raft::Error>{
+        return std::unexpected(std::vector<raft::Error>{
             {{},
              QT_TRANSLATE_NOOP("text", "there is no such scenario"),
              QT_TRANSLATE_NOOP("text", "allowed: a file beside the lesson, or a scenario of the program")}});

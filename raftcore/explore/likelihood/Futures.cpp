@@ -251,7 +251,7 @@ Expected<Futures> Futures::begin(Cluster cluster, const Assumptions& assumptions
     const auto valid = firstFailure({mustHaveFutures(cluster), mustHoldFollowed(cluster, entry),
                                      validate(assumptions.weather.value_or(Weather()))});
     if (!valid)
-        return tl::unexpected(valid.error());
+        return std::unexpected(valid.error());
     auto origin = std::make_unique<Origin>(Origin{std::move(cluster), assumptions});
     if (assumptions.horizon == 0)
         origin->assumptions.horizon = horizonFor(origin->cluster);

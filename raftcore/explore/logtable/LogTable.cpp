@@ -141,7 +141,7 @@ LogTable figure7() {
 
 Expected<LogTable> tableOf(const Cluster& cluster) {
     if (auto fitting = checkTableHeight(cluster.hosts().size()); !fitting)
-        return tl::unexpected(fitting.error());
+        return std::unexpected(fitting.error());
     LogTable table;
     for (const Host& host : cluster.hosts()) {
         const Log& log = host.server.state().persistent.log;
@@ -150,12 +150,12 @@ Expected<LogTable> tableOf(const Cluster& cluster) {
                            QT_TRANSLATE_NOOP("text", "allowed: logs from index 1 on"));
         }
         if (auto fitting = checkTableWidth(cluster.nameOf(host.id()), log.lastIndex()); !fitting)
-            return tl::unexpected(fitting.error());
+            return std::unexpected(fitting.error());
         std::vector<Term>& row = table.emplace_back();
         for (Index index = 1; index <= log.lastIndex(); ++index)
             row.push_back(log.termAt(index));
     }
-    return checkTableLogs(table, 1).map([&table] { return table; });
+    return checkTableLogs(table, 1).transform([&table] { return table; });
 }
 
 ClusterConfiguration startOf(const Table& table) {
@@ -207,7 +207,7 @@ void Table::setRow(ServerId server, std::vector<Term> terms, bool isOpen) {
 Expected<Table> tableFrom(std::string_view text) {
     const auto written = readLogs(text);
     if (!written)
-        return tl::unexpected(written.error());
+        return std::unexpected(written.error());
     Table table{{}, written->notes};
     for (const WrittenLog& log : written->logs) {
         if (log.server > kMostTableServers) {
@@ -218,7 +218,7 @@ Expected<Table> tableFrom(std::string_view text) {
         table.logs.resize(std::max<std::size_t>(table.logs.size(), log.server));
         table.setRow(log.server, log.terms, log.isOpen);
     }
-    return validate(table).map([&table] { return table; });
+    return validate(table).transform([&table] { return table; });
 }
 
 } // namespace raft::explore

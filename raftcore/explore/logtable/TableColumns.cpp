@@ -237,7 +237,7 @@ Expected<std::vector<RowState>> takeColumns(std::string& text) {
         if (lines[at].find_first_of(":=") != std::string::npos || !heading.isNeededFor(rows))
             continue;
         if (auto clear = heading.check(); !clear)
-            return tl::unexpected(clear.error());
+            return std::unexpected(clear.error());
         // A title such as "Week 3" would be taken for the first index.
         for (std::size_t title = 0; title < at; ++title) {
             if (lines[title].find_first_of(":=") == std::string::npos)
@@ -249,7 +249,7 @@ Expected<std::vector<RowState>> takeColumns(std::string& text) {
                 continue;
             const auto state = heading.take(lines[row], states.size());
             if (!state)
-                return tl::unexpected(state.error());
+                return std::unexpected(state.error());
             states.push_back(*state);
         }
     }

@@ -132,7 +132,7 @@ public:
         text = inPlainSpelling(std::move(text));
         const auto states = takeColumns(text);
         if (!states)
-            return tl::unexpected(states.error());
+            return std::unexpected(states.error());
         lines_ = tableLinesOf(text);
         if (lines_.size() > 2 * kMaximumServers)
             return failure({}, {QT_TRANSLATE_NOOP("text", "there are %1 lines"), {number(lines_.size())}}, usualForm());
@@ -141,7 +141,7 @@ public:
         dropZeroDecimals(lines_);
         std::erase_if(lines_, [this](const TableLine& line) { return takeNote(line); });
         if (auto joined = joinLabelsAbove(); !joined)
-            return tl::unexpected(joined.error());
+            return std::unexpected(joined.error());
         takeHeadings();
         const TableLines written = lines_;
         for (TableLine& line : lines_) {
@@ -156,7 +156,7 @@ public:
         return takeLogs()
             .and_then([&] { return noteStates(*states); })
             .and_then([this] { return notePremises(); })
-            .map([this] { return result_; });
+            .transform([this] { return result_; });
     }
 
 private:

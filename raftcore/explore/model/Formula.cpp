@@ -11,7 +11,7 @@ namespace raft::explore {
 
 namespace {
 
-tl::unexpected<Error> unknownToSearch(const std::string& name) {
+std::unexpected<Error> unknownToSearch(const std::string& name) {
     return failure({}, {QT_TRANSLATE_NOOP("text", "a search does not know “%1”"), {printable(name)}},
                    {QT_TRANSLATE_NOOP("text", "allowed: %1"),
                     {"S1.FIELD, was.S1.FIELD, before.S1.FIELD, message.FIELD, leader, leaders, committed, elected, "
@@ -102,7 +102,7 @@ Formula::Situation Formula::situationOf(const Cluster& cluster) {
 Expected<Formula> Formula::read(std::string text, const Cluster& start) {
     auto parsed = parseExpression(text);
     if (!parsed)
-        return tl::unexpected(parsed.error());
+        return std::unexpected(parsed.error());
     if (hasComputedArgument(*parsed))
         return failure({}, QT_TRANSLATE_NOOP("text", "the function takes other arguments"),
                        {QT_TRANSLATE_NOOP("text", "allowed: %1"), {"applied(2), cut(1), count(\"RequestVote\")"}});
@@ -111,15 +111,15 @@ Expected<Formula> Formula::read(std::string text, const Cluster& start) {
     // Nothing is short-circuited, so one evaluation meets every name.
     const auto value = evaluateWithNulls(formula.expression_, [&](const Path& path) {
         return formula.valueOf(path, situationOf(start)).and_then([&](const LessonValue& found) {
-            return formula.note(path).map([&found] { return found; });
+            return formula.note(path).transform([&found] { return found; });
         });
     });
     if (!value)
-        return tl::unexpected(value.error());
+        return std::unexpected(value.error());
     if (!std::holds_alternative<bool>(*value))
         return failure({}, QT_TRANSLATE_NOOP("text", "the expression is neither true nor false"),
                        QT_TRANSLATE_NOOP("text", "allowed: comparisons, as in leader==2"));
-    return checkComparedWords(formula.expression_).map([&formula] { return formula; });
+    return checkComparedWords(formula.expression_).transform([&formula] { return formula; });
 }
 
 Expected<void> Formula::note(const Path& path) {
@@ -166,7 +166,7 @@ Expected<void> Formula::addCounter(const Path& path) {
     if (const auto* text = soleArgumentOf<std::string>(path); text && name == "count") {
         const auto selection = messageSelectionOf(*text);
         if (!selection)
-            return tl::unexpected(selection.error());
+            return std::unexpected(selection.error());
         counter.messages = *selection;
         if (auto seen = checkSelection(counter.messages); !seen)
             return seen;

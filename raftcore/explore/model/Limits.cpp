@@ -97,7 +97,7 @@ Expected<Limits> withAllowed(Limits limits, std::string_view list) {
         if (part.empty())
             continue;
         if (auto allowed = allowPart(limits, part); !allowed)
-            return tl::unexpected(allowed.error());
+            return std::unexpected(allowed.error());
     }
     return limits;
 }

@@ -50,7 +50,7 @@ Expected<World> worldOf(const Start& start, const Goal& goal, const Limits& limi
     const auto* condition = std::get_if<Condition>(&goal);
     if (const auto* before = condition ? condition->as<condition::Before>() : nullptr) {
         if (auto seen = checkSearchedKind(before->choice.message.value_or(MessageKind())); !seen)
-            return tl::unexpected(seen.error());
+            return std::unexpected(seen.error());
     }
     if (start.cluster.inFlight().size() > kMostInFlight) {
         return failure({}, QT_TRANSLATE_NOOP("text", "too many messages are in flight for a search"),
@@ -58,7 +58,7 @@ Expected<World> worldOf(const Start& start, const Goal& goal, const Limits& limi
     }
     WitnessReplay replay(start, goal);
     if (auto prepared = replay.prepare(limits.repairs ? allRepairs(start.cluster) : Repairs()); !prepared)
-        return tl::unexpected(prepared.error());
+        return std::unexpected(prepared.error());
     return World(replay.cluster(), goal, limits, reductions);
 }
 

@@ -17,7 +17,7 @@ ClusterConfiguration withManualTimers(ClusterConfiguration start) {
 Expected<DirectedRun> DirectedRun::from(const Cluster& cluster, const Repairs& repairs) {
     WitnessReplay calm({cluster}, goal::Logs{});
     if (auto prepared = calm.prepare(repairs); !prepared)
-        return tl::unexpected(prepared.error());
+        return std::unexpected(prepared.error());
     DirectedRun run(calm.cluster());
     run.witness_ = calm.witness();
     run.restoring_ = calm.restoring();

@@ -78,7 +78,7 @@ Expected<GrowingSearch> GrowingSearch::begin(Start start, Goal goal, std::string
     auto search = usual.and_then(
         [&](const Limits& limits) { return Search::begin(start, goal, limits, grows ? first : bounds); });
     if (!search)
-        return tl::unexpected(search.error());
+        return std::unexpected(search.error());
     GrowingSearch growing(std::move(*search), std::move(start), std::move(goal));
     growing.chosen_ = std::move(chosen);
     growing.bounds_ = bounds;

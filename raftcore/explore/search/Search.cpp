@@ -191,7 +191,7 @@ Expected<Search> Search::begin(Start start, const Goal& goal, const Limits& limi
                                const Reductions& reductions) {
     auto world = worldOf(start, goal, limits, reductions);
     if (!world)
-        return tl::unexpected(world.error());
+        return std::unexpected(world.error());
     return Search(std::make_unique<Progress>(std::move(start), std::move(*world), bounds));
 }
 

@@ -155,7 +155,7 @@ std::optional<Witness> stallAsItStands(const Cluster& cluster) {
 } // namespace
 
 Expected<StallSearch> StallSearch::begin(const Cluster& cluster) {
-    return DirectedRun::from(cluster, allRepairs(cluster)).map([&cluster](DirectedRun start) {
+    return DirectedRun::from(cluster, allRepairs(cluster)).transform([&cluster](DirectedRun start) {
         return StallSearch(cluster, std::move(start));
     });
 }

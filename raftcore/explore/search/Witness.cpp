@@ -31,7 +31,7 @@ Expected<void> play(const Witness& witness, Timeline& timeline, const std::strin
         if (auto there = goTo(timeline, placed.event, placed.time); !there)
             return there;
         if (auto done = timeline.act(placed.action); !done)
-            return tl::unexpected(done.error());
+            return std::unexpected(done.error());
     }
     for (const Caption& caption : witness.captions) {
         timeline.seek(caption.events);
@@ -45,7 +45,7 @@ Expected<void> play(const Witness& witness, Timeline& timeline, const std::strin
 Expected<Scenario> recordingOf(const ClusterConfiguration& cluster, const Witness& witness,
                                const Text::Wording& wording) {
     Timeline timeline(cluster);
-    return play(witness, timeline, {}, wording).map([&timeline] { return presentBranchOf(timeline); });
+    return play(witness, timeline, {}, wording).transform([&timeline] { return presentBranchOf(timeline); });
 }
 
 Scenario pastOf(const Timeline& timeline) {

@@ -195,8 +195,10 @@ std::vector<Example> examplesForHandout(const Lecture& lecture) {
     for (const Example& example : lecture.examples) {
         if (const TextSlide opening = openingOf(example); !opening.empty())
             all.push_back({.title = example.title, .slide = opening});
-        for (Example& each : example.slide ? std::vector{example} : withEndingsApart(example))
-            all.push_back(std::move(each));
+        if (example.slide)
+            all.push_back(example);
+        else
+            all.append_range(withEndingsApart(example));
     }
     return all;
 }
@@ -219,7 +221,7 @@ Expected<PlayedLesson> handoutOf(const Lecture& lecture) {
     std::vector<Error> problems;
     PlayedLesson played = play(
         lesson, [](const LessonPart& part) { return readScenario(part.run); }, problems);
-    return problems.empty() ? Expected<PlayedLesson>(std::move(played)) : tl::unexpected(problems.front());
+    return problems.empty() ? Expected<PlayedLesson>(std::move(played)) : std::unexpected(problems.front());
 }
 
 } // namespace raft

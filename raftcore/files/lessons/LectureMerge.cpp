@@ -30,7 +30,7 @@ using Pieces = std::vector<Piece>;
 Expected<Pieces> piecesOf(std::string_view bytes) {
     const auto file = readLessonFile(bytes);
     if (!file)
-        return tl::unexpected(file.error().front());
+        return std::unexpected(file.error().front());
     const EditedLines lines(inUtf8(bytes));
     std::map<std::size_t, std::string> titles;
     for (std::size_t i = 0; i < file->lessons.size(); ++i) {
@@ -141,7 +141,7 @@ Expected<std::string> mergeLectures(std::string_view base, std::string_view ours
     std::array sides{piecesOf(base), piecesOf(ours), piecesOf(theirs)};
     for (const Expected<Pieces>& side : sides) {
         if (!side)
-            return tl::unexpected(side.error());
+            return std::unexpected(side.error());
     }
     auto& [old, merged, other] = sides;
     findOrigins(*merged, *old);
@@ -154,7 +154,7 @@ Expected<std::string> mergeLectures(std::string_view base, std::string_view ours
         return failure({},
                        QT_TRANSLATE_NOOP("text", "the order of the examples was changed both here and in the file"));
     if (const auto taken = takeChanges(*merged, *other, *old); !taken)
-        return tl::unexpected(taken.error());
+        return std::unexpected(taken.error());
     std::string text;
     for (const Piece& piece : *merged) {
         // Pieces that were not neighbours need an empty line between them.

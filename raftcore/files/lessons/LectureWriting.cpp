@@ -181,7 +181,7 @@ public:
         for (const Example& example : lecture_.examples) {
             const bool isKept = isInFile(example) && done.insert(*example.origin).second;
             if (const auto added = isKept ? addKept(example) : addNew(example); !added)
-                return tl::unexpected(added.error());
+                return std::unexpected(added.error());
         }
         for (std::size_t origin = 0; origin < source_.examples.size(); ++origin) {
             if (!done.contains(origin))
@@ -264,7 +264,7 @@ private:
             addText(writtenSlide(example.title, *example.slide, example.notes));
             return {};
         }
-        return runTextOf(example).map([&](const std::string& run) {
+        return runTextOf(example).transform([&](const std::string& run) {
             Lesson lesson = example.lesson;
             lesson.title = headingOf(example.title);
             lesson.parts.front().run = run;
@@ -294,11 +294,12 @@ private:
         const auto asInFile = [&original](const Example& each) {
             return original.captioned ? asCaptioned(each, original) : each;
         };
-        return (example.slide ? Expected<void>() : editRun(asInFile(example), asInFile(original.example))).map([&] {
-            if (example.notes != original.example.notes)
-                editNotes(place, example.notes);
-            addLines(place.all);
-        });
+        return (example.slide ? Expected<void>() : editRun(asInFile(example), asInFile(original.example)))
+            .transform([&] {
+                if (example.notes != original.example.notes)
+                    editNotes(place, example.notes);
+                addLines(place.all);
+            });
     }
 
     /// The later runs of a lesson and the texts after its runs share its heading, for as long as they follow it and
@@ -331,7 +332,7 @@ private:
         } else if (!isSameRun || !isSameView || (before.run.empty() && !mayBeNamed)) {
             const auto run = runTextOf(example);
             if (!run)
-                return tl::unexpected(run.error());
+                return std::unexpected(run.error());
             after.run = *run;
             after.seed = example.run.cluster.seed;
         }
@@ -512,7 +513,7 @@ Expected<std::string> writeLecture(const Lecture& lecture, const LectureTarget& 
             const std::string text = withMarkIfNeeded(plain, lecture);
             const auto read = readLessonFile(text);
             if (!read)
-                return tl::unexpected(read.error().front());
+                return std::unexpected(read.error().front());
             return encodedLike(source.bytes, withPicturesMoved(text, *read, target));
         });
 }

@@ -52,7 +52,7 @@ public:
             steps_.keepMarkup();
     }
 
-    tl::expected<LessonFile, std::vector<Error>> read(BlockFinder blocksOf) {
+    std::expected<LessonFile, std::vector<Error>> read(BlockFinder blocksOf) {
         const std::vector<MarkdownBlock> blocks = blocksWithoutForeignNotes(blocksOf);
         findMark(blocks);
         hasOpenFence_ = std::any_of(blocks.begin(), blocks.end(), [](const MarkdownBlock& each) {
@@ -65,7 +65,7 @@ public:
         endSection(source_.count());
         const bool isTextLecture = !file_.sections.empty() && file_.mark && file_.mark->kind == LessonFileKind::lecture;
         if (!steps_.problems().empty() || (file_.lessons.empty() && !isTextLecture))
-            return tl::unexpected(problems());
+            return std::unexpected(problems());
         finish();
         return std::move(file_);
     }
@@ -535,36 +535,36 @@ bool isLessonText(std::string_view text) {
     return false;
 }
 
-static tl::expected<LessonFile, std::vector<Error>> readFile(std::string_view text, BlockFinder blocksOf,
-                                                             LessonReader::Items items) {
+static std::expected<LessonFile, std::vector<Error>> readFile(std::string_view text, BlockFinder blocksOf,
+                                                              LessonReader::Items items) {
     if (text.size() > kMaximumLessonBytes)
-        return tl::unexpected(
+        return std::unexpected(
             std::vector<Error>{{{},
                                 {QT_TRANSLATE_NOOP("text", "the file has %1 bytes"), {number(text.size())}},
                                 {QT_TRANSLATE_NOOP("text", "allowed: at most %1"), {number(kMaximumLessonBytes)}}}});
     const std::string plain = inUtf8(text);
     if (const auto wrong = firstWrongByte(plain))
-        return tl::unexpected(
+        return std::unexpected(
             std::vector<Error>{{placeAfter(std::string_view(plain).substr(0, *wrong)), kNoUtf8, kSaveAsUtf8}});
     return LessonReader(plain, items).read(blocksOf);
 }
 
-tl::expected<LessonFile, std::vector<Error>> readLessonFile(std::string_view text, BlockFinder blocksOf) {
+std::expected<LessonFile, std::vector<Error>> readLessonFile(std::string_view text, BlockFinder blocksOf) {
     return readFile(text, blocksOf, LessonReader::Items::asShown);
 }
 
-tl::expected<std::vector<Lesson>, std::vector<Error>> readLessonsAsTyped(std::string_view text) {
-    return readFile(text, markdownBlocks, LessonReader::Items::asTyped).map([](LessonFile&& read) {
+std::expected<std::vector<Lesson>, std::vector<Error>> readLessonsAsTyped(std::string_view text) {
+    return readFile(text, markdownBlocks, LessonReader::Items::asTyped).transform([](LessonFile&& read) {
         return std::move(read.lessons);
     });
 }
 
-tl::expected<std::vector<Lesson>, std::vector<Error>> readLessons(std::string_view text) {
+std::expected<std::vector<Lesson>, std::vector<Error>> readLessons(std::string_view text) {
     auto file = readLessonFile(text);
     if (file && file->lessons.empty())
-        return tl::unexpected(
+        return std::unexpected(
             std::vector<Error>{{"line 1", QT_TRANSLATE_NOOP("text", "no lesson found"), kScenarioBelowHeading}});
-    return std::move(file).map([](LessonFile&& read) { return std::move(read.lessons); });
+    return std::move(file).transform([](LessonFile&& read) { return std::move(read.lessons); });
 }
 
 } // namespace raft

@@ -6,10 +6,10 @@
 #include "raftcore/files/lessons/Notices.h"
 #include "raftcore/lesson/Lesson.h"
 
+#include <expected>
 #include <map>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 // Lessons as Markdown files, which any code host shows well. An example with everything:
@@ -101,13 +101,13 @@ struct LessonFile {
 using BlockFinder = std::vector<MarkdownBlock> (*)(std::string_view);
 
 /// Reads a file, or returns all problems, each with its line.
-tl::expected<LessonFile, std::vector<Error>> readLessonFile(std::string_view text,
-                                                            BlockFinder blocksOf = markdownBlocks);
+std::expected<LessonFile, std::vector<Error>> readLessonFile(std::string_view text,
+                                                             BlockFinder blocksOf = markdownBlocks);
 /// Only its lessons; there is at least one.
-tl::expected<std::vector<Lesson>, std::vector<Error>> readLessons(std::string_view text);
+std::expected<std::vector<Lesson>, std::vector<Error>> readLessons(std::string_view text);
 
 /// The same with the questions, answers and hints as they were typed, with all their Markdown.
-tl::expected<std::vector<Lesson>, std::vector<Error>> readLessonsAsTyped(std::string_view text);
+std::expected<std::vector<Lesson>, std::vector<Error>> readLessonsAsTyped(std::string_view text);
 
 /// The text for a file with one lesson. Reading it gives the same lesson. `quotation` goes above its first scenario.
 std::string writeLesson(const Lesson& lesson, const std::string& quotation = {});

@@ -59,7 +59,7 @@ Expected<Json> parseLessonObject(std::string_view text) {
     std::vector<Error> duplicateKeys;
     auto json = readJson(text, duplicateKeys);
     if (json && !duplicateKeys.empty())
-        return tl::unexpected(duplicateKeys.front());
+        return std::unexpected(duplicateKeys.front());
     if (json && !json->is_object())
         return failure({}, {QT_TRANSLATE_NOOP("text", "“%1” is not an object"), {shortened(printable(text), 40)}});
     return json;
@@ -70,11 +70,11 @@ template <typename Result>
 Expected<Result> readObject(std::string_view text, const std::function<std::optional<Result>(const JsonValue&)>& read) {
     const auto json = parseLessonObject(text);
     if (!json)
-        return tl::unexpected(json.error());
+        return std::unexpected(json.error());
     Findings findings;
     auto result = read(JsonValue(*json, "", findings));
     if (!findings.problems.empty())
-        return tl::unexpected(findings.problems.front());
+        return std::unexpected(findings.problems.front());
     if (!result)
         return failure({}, {QT_TRANSLATE_NOOP("text", "“%1” cannot be read"), {shortened(printable(text), 40)}});
     return std::move(*result);

@@ -94,7 +94,7 @@ std::optional<std::int64_t> wholeOf(const Json* value) {
     return static_cast<std::int64_t>(real);
 }
 
-tl::unexpected<Error> wrongValue(std::string field, const Json& value, Text allowed) {
+std::unexpected<Error> wrongValue(std::string field, const Json& value, Text allowed) {
     constexpr std::size_t kLongest = 60;
     return failure(std::move(field), {"%1", {printable(shortened(onOneLine(value), kLongest))}}, std::move(allowed));
 }

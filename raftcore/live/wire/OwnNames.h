@@ -55,7 +55,7 @@ std::vector<StateVariable> variablesOf(const Json& state);
 Expected<LiveMessage> messageOf(const Json& json, ServerId from, std::uint32_t servers, Dialect& dialect);
 
 /// An error that names a field, shows its value and says what is allowed.
-tl::unexpected<Error> wrongValue(std::string field, const Json& value, Text allowed);
+std::unexpected<Error> wrongValue(std::string field, const Json& value, Text allowed);
 
 /// What `wholeOf` takes, for an error.
 Text allowedWhole();

@@ -142,7 +142,7 @@ Expected<Json> parseLine(std::string_view text) {
                        QT_TRANSLATE_NOOP("text", "print everything else to stderr"));
     }
     if (auto sound = checkShape(*line); !sound)
-        return tl::unexpected(sound.error());
+        return std::unexpected(sound.error());
     return line;
 }
 
@@ -201,19 +201,19 @@ Expected<bool> ServerLines::read(std::string_view text) {
         return false;
     const Expected<Json> line = parseLine(text);
     if (!line)
-        return tl::unexpected(line.error());
+        return std::unexpected(line.error());
     const std::size_t outputsBefore = output_.sent.size() + output_.applied.size();
     isMidway_ = !line->contains("state") && (isMidway_ || line->contains("midway"));
     if (line->contains("state")) {
         if (auto read = state_->read(*line, servers_); !read)
-            return tl::unexpected(read.error());
+            return std::unexpected(read.error());
     }
     if (line->contains("disk"))
         disk_ = onOneLine((*line)["disk"]);
     for (const Json* each : itemsAt(*line, "send")) {
         auto message = own::messageOf(*each, server_, servers_, dialect_);
         if (!message)
-            return tl::unexpected(message.error());
+            return std::unexpected(message.error());
         output_.sent.push_back(std::move(*message));
     }
     readResults(*line, dialect_, output_);

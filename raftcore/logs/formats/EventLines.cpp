@@ -241,7 +241,7 @@ Expected<LogRun> readEventLines(std::string_view text, ClusterConfiguration clus
         return !error;
     });
     if (error)
-        return tl::unexpected(std::move(*error));
+        return std::unexpected(std::move(*error));
     return lines.finish(std::move(cluster));
 }
 

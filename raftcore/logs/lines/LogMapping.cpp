@@ -70,11 +70,11 @@ bool matchesAnyLine(const std::string& expression, std::string_view text) {
     return pattern && pattern->find(text, groups) != std::string_view::npos;
 }
 
-tl::expected<LogMapping, std::vector<Error>> readMapping(std::string_view text) {
+std::expected<LogMapping, std::vector<Error>> readMapping(std::string_view text) {
     std::vector<Error> duplicateKeys;
     const auto json = readJson(inUtf8(text), duplicateKeys);
     if (!json)
-        return tl::unexpected(std::vector<Error>{json.error()});
+        return std::unexpected(std::vector<Error>{json.error()});
     Findings findings;
     findings.problems = std::move(duplicateKeys);
     JsonObject fields(JsonValue(*json, {}, findings));
@@ -122,7 +122,7 @@ tl::expected<LogMapping, std::vector<Error>> readMapping(std::string_view text) 
     }
     fields.finish();
     if (!findings.problems.empty())
-        return tl::unexpected(std::move(findings.problems));
+        return std::unexpected(std::move(findings.problems));
     return mapping;
 }
 

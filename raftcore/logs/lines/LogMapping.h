@@ -4,11 +4,11 @@
 #include "raftcore/logs/lines/LogLine.h"
 #include "raftcore/values/Error.h"
 
+#include <expected>
 #include <map>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 // The meaning of a log's lines, as regular expressions whose groups are named after fields: `.raftmap` files, and
@@ -66,7 +66,7 @@ inline bool meansNobody(std::string_view name) {
 }
 
 /// Reads a `.raftmap` file. Errors name the place and what is allowed.
-tl::expected<LogMapping, std::vector<Error>> readMapping(std::string_view text);
+std::expected<LogMapping, std::vector<Error>> readMapping(std::string_view text);
 
 /// The mapping as a `.raftmap` file.
 std::string writeMapping(const LogMapping& mapping);

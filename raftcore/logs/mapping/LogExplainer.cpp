@@ -363,10 +363,10 @@ static bool fits(const LogMapping& mapping, const std::vector<LogFile>& files) {
     return found > 0 && 2 * static_cast<std::size_t>(found) >= mapping.lines.size();
 }
 
-tl::expected<LogReading, std::vector<Error>> readingOf(const std::vector<LogFile>& files, const std::string& mapping,
-                                                       const std::vector<std::string>& kept) {
+std::expected<LogReading, std::vector<Error>> readingOf(const std::vector<LogFile>& files, const std::string& mapping,
+                                                        const std::vector<std::string>& kept) {
     if (!mapping.empty())
-        return readMapping(mapping).map([](LogMapping read) { return LogReading{{}, std::move(read), {}}; });
+        return readMapping(mapping).transform([](LogMapping read) { return LogReading{{}, std::move(read), {}}; });
     for (const std::string& each : kept) {
         auto read = readMapping(each);
         if (read && fits(*read, files))

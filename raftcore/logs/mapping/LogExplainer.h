@@ -108,7 +108,7 @@ private:
 
 /// How to read a log: by the text of a `.raftmap` file or, if that is empty, by the first of the `kept` mappings that
 /// fits the lines. Unreadable kept mappings are skipped; errors are those of `mapping`.
-tl::expected<LogReading, std::vector<Error>> readingOf(const std::vector<LogFile>& files, const std::string& mapping,
-                                                       const std::vector<std::string>& kept);
+std::expected<LogReading, std::vector<Error>> readingOf(const std::vector<LogFile>& files, const std::string& mapping,
+                                                        const std::vector<std::string>& kept);
 
 } // namespace raft

@@ -184,7 +184,7 @@ Expected<std::string> loadFile(const std::string& path, std::size_t most) {
     if (!S_ISREG(status.st_mode))
         return failure(path, QT_TRANSLATE_NOOP("text", "this is not a file"));
     if (static_cast<std::size_t>(status.st_size) > most)
-        return tl::unexpected(fileTooLarge(path, most));
+        return std::unexpected(fileTooLarge(path, most));
     std::string content;
     content.reserve(static_cast<std::size_t>(status.st_size));
     std::array<char, 65536> piece{};
@@ -198,7 +198,7 @@ Expected<std::string> loadFile(const std::string& path, std::size_t most) {
             return content;
         content.append(piece.data(), static_cast<std::size_t>(size));
         if (content.size() > most)
-            return tl::unexpected(fileTooLarge(path, most));
+            return std::unexpected(fileTooLarge(path, most));
     }
 }
 

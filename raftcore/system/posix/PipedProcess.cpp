@@ -226,10 +226,10 @@ void removeAtEnd(const std::string& folder) {
         notifyKeeper('/', folder);
 }
 
-tl::expected<std::unique_ptr<PipedProcess>, std::string> PipedProcess::start(const Launch& launch) {
+std::expected<std::unique_ptr<PipedProcess>, std::string> PipedProcess::start(const Launch& launch) {
     auto process = std::make_unique<PosixProcess>();
     if (const int problem = process->begin(launch); problem != 0)
-        return tl::unexpected(std::generic_category().message(problem));
+        return std::unexpected(std::generic_category().message(problem));
     return process;
 }
 

@@ -16,11 +16,11 @@ namespace {
 constexpr DWORD kLongestPause = 512;
 
 /// Opens folders too, and files that a server is still writing. The error is that of `GetLastError`.
-tl::expected<win32::Handle, DWORD> openExisting(const std::wstring& path, DWORD access) {
+std::expected<win32::Handle, DWORD> openExisting(const std::wstring& path, DWORD access) {
     win32::Handle file = win32::owned(::CreateFileW(path.c_str(), access, win32::kShareAll, nullptr, OPEN_EXISTING,
                                                     FILE_FLAG_BACKUP_SEMANTICS, nullptr));
     if (!file)
-        return tl::unexpected(::GetLastError());
+        return std::unexpected(::GetLastError());
     return file;
 }
 
@@ -143,7 +143,7 @@ Expected<void> checkReplaceable(const std::string& path) {
         return {};
     const auto status = statusOfRegular(*file, path);
     if (!status)
-        return tl::unexpected(status.error());
+        return std::unexpected(status.error());
     if ((status->dwFileAttributes & FILE_ATTRIBUTE_READONLY) != 0)
         return failure(path, systemReason(EACCES));
     for (DWORD pause = 1; isHeldByAnother(name); pause *= 2) {
@@ -174,10 +174,10 @@ Expected<std::string> loadFile(const std::string& path, std::size_t most) {
         return failure(path, win32::reason(file.error()));
     const auto status = statusOfRegular(*file, path);
     if (!status)
-        return tl::unexpected(status.error());
+        return std::unexpected(status.error());
     const std::uint64_t size = fromHalves(status->nFileSizeHigh, status->nFileSizeLow);
     if (size > most)
-        return tl::unexpected(fileTooLarge(path, most));
+        return std::unexpected(fileTooLarge(path, most));
     std::string content;
     content.reserve(size);
     std::array<char, 65'536> piece{};
@@ -186,7 +186,7 @@ Expected<std::string> loadFile(const std::string& path, std::size_t most) {
             return content;
         content.append(piece.data(), read);
         if (content.size() > most)
-            return tl::unexpected(fileTooLarge(path, most));
+            return std::unexpected(fileTooLarge(path, most));
     }
     const DWORD code = ::GetLastError();
     return failure(path, win32::reason(code));

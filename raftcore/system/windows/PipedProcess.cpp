@@ -137,11 +137,11 @@ std::wstring environmentOf(const Launch& launch) {
 }
 
 /// Creates a suspended process with these as stdin, stdout and stderr. The error is that of `GetLastError`.
-tl::expected<PROCESS_INFORMATION, DWORD> spawn(const Launch& launch, std::array<HANDLE, 3> standard) {
+std::expected<PROCESS_INFORMATION, DWORD> spawn(const Launch& launch, std::array<HANDLE, 3> standard) {
     std::vector<std::string> words = launch.command;
     words.front() = win32::narrow(programOf(launch));
     if (words.front().empty())
-        return tl::unexpected<DWORD>(ERROR_FILE_NOT_FOUND);
+        return std::unexpected<DWORD>(ERROR_FILE_NOT_FOUND);
     std::wstring line = win32::commandLine(words);
     std::wstring environment = environmentOf(launch);
     const std::wstring folder = win32::wide(launch.folder);
@@ -158,7 +158,7 @@ tl::expected<PROCESS_INFORMATION, DWORD> spawn(const Launch& launch, std::array<
     std::vector<char> attributes(size);
     start.lpAttributeList = reinterpret_cast<LPPROC_THREAD_ATTRIBUTE_LIST>(attributes.data());
     if (!::InitializeProcThreadAttributeList(start.lpAttributeList, 1, 0, &size))
-        return tl::unexpected(::GetLastError());
+        return std::unexpected(::GetLastError());
     constexpr DWORD kFlags =
         CREATE_SUSPENDED | CREATE_NO_WINDOW | CREATE_UNICODE_ENVIRONMENT | EXTENDED_STARTUPINFO_PRESENT;
     PROCESS_INFORMATION process{};
@@ -169,7 +169,7 @@ tl::expected<PROCESS_INFORMATION, DWORD> spawn(const Launch& launch, std::array<
     const DWORD code = ::GetLastError();
     ::DeleteProcThreadAttributeList(start.lpAttributeList);
     if (!isStarted)
-        return tl::unexpected(code);
+        return std::unexpected(code);
     return process;
 }
 
@@ -240,10 +240,10 @@ private:
 
 } // namespace
 
-tl::expected<std::unique_ptr<PipedProcess>, std::string> PipedProcess::start(const Launch& launch) {
+std::expected<std::unique_ptr<PipedProcess>, std::string> PipedProcess::start(const Launch& launch) {
     auto process = std::make_unique<WindowsProcess>();
     if (const DWORD problem = process->begin(launch); problem != 0)
-        return tl::unexpected(win32::reason(problem).english());
+        return std::unexpected(win32::reason(problem).english());
     return process;
 }
 

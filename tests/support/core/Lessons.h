@@ -22,7 +22,7 @@ inline std::string textOfFile(const std::filesystem::path& path) {
 }
 
 /// The scenario that a part names, among the shipped ones, or the one that it holds.
-inline tl::expected<Scenario, std::vector<Error>> shippedScenario(const LessonPart& part) {
+inline std::expected<Scenario, std::vector<Error>> shippedScenario(const LessonPart& part) {
     const std::filesystem::path folder = std::string(tests::resourcesFolder()) + "/scenarios";
     return readScenario(part.run.empty() ? textOfFile(folder / (part.scenario + ".raft")) : part.run);
 }

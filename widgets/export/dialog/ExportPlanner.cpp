@@ -61,7 +61,7 @@ raft::Expected<ExportedSteps> stepsIn(const PlannedExport& plan, const ExportPro
 raft::Expected<void> openRun(PlannedExport& plan, const ExportProgress& goesOn) {
     auto source = ExportSource::make(std::get<raft::Scenario>(plan.subject), plan.settings, goesOn);
     if (!source)
-        return tl::unexpected(source.error());
+        return std::unexpected(source.error());
     plan.source = std::move(*source);
     if (!plan.hasSteps)
         return {};
@@ -75,7 +75,7 @@ raft::Expected<void> openRun(PlannedExport& plan, const ExportProgress& goesOn) 
 
 raft::Expected<scene::Sheet> firstSheetIn(PlannedExport& plan, const ExportProgress& goesOn) {
     if (plan.format.kind == ExportKind::page)
-        return pageSettings(*plan.source, plan.settings, goesOn).map([&plan](const scene::PageSettings& page) {
+        return pageSettings(*plan.source, plan.settings, goesOn).transform([&plan](const scene::PageSettings& page) {
             return pageIn(plan, page);
         });
     if (plan.hasSteps && !plan.isSeries && !plan.settings.handout)
@@ -85,18 +85,19 @@ raft::Expected<scene::Sheet> firstSheetIn(PlannedExport& plan, const ExportProgr
 
 raft::Expected<void> planRun(PlannedExport& plan, const ExportProgress& goesOn) {
     if (plan.format.kind == ExportKind::video)
-        return videoOf(*plan.source, plan.settings, plan.format, goesOn).map([&plan](scene::VideoScript&& script) {
-            plan.clips.all.push_back({plan.source.get(), std::move(script)});
-            plan.film = filmOf(plan.clips, plan.settings, plan.format);
-        });
-    return firstSheetIn(plan, goesOn).map([&plan](const scene::Sheet& sheet) {
+        return videoOf(*plan.source, plan.settings, plan.format, goesOn)
+            .transform([&plan](scene::VideoScript&& script) {
+                plan.clips.all.push_back({plan.source.get(), std::move(script)});
+                plan.film = filmOf(plan.clips, plan.settings, plan.format);
+            });
+    return firstSheetIn(plan, goesOn).transform([&plan](const scene::Sheet& sheet) {
         plan.film.push_back({[sheet] { return IllustratedSheet{sheet}; }});
     });
 }
 
 raft::Expected<void> planSlides(PlannedExport& plan, const ExportProgress& goesOn) {
     plan.slides = std::make_unique<Slideshow>(plan.settings, kSlide);
-    return plan.slides->add(plan.subject, plan.isSeries, goesOn).map([&plan] {
+    return plan.slides->add(plan.subject, plan.isSeries, goesOn).transform([&plan] {
         for (std::size_t i = 0; i < plan.slides->slides().size(); ++i)
             plan.film.push_back({[&plan, i] { return plan.slides->still(i); }});
     });
@@ -116,7 +117,7 @@ raft::Expected<void> complete(PlannedExport& plan, const ExportProgress& goesOn)
     if (hasSlides || plan.format.kind == ExportKind::page)
         return planSlides(plan, goesOn);
     plan.lecture = std::make_unique<LectureVideo>();
-    return plan.lecture->plan(asLecture(plan.subject), plan.settings, plan.format, goesOn).map([&plan] {
+    return plan.lecture->plan(asLecture(plan.subject), plan.settings, plan.format, goesOn).transform([&plan] {
         plan.film = filmOf(plan.lecture->clips(), plan.settings, plan.format);
     });
 }

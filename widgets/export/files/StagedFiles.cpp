@@ -104,7 +104,7 @@ WorkFolder& StagedFiles::folderBeside(const QString& file) {
     return *place->second;
 }
 
-tl::unexpected<raft::Error> cannotWrite(const QString& path, const QString& reason) {
+std::unexpected<raft::Error> cannotWrite(const QString& path, const QString& reason) {
     return raft::failure(path.toStdString(),
                          {QT_TRANSLATE_NOOP("text", "it cannot be written: %1"), {reason.toStdString()}});
 }
@@ -183,7 +183,7 @@ raft::Expected<QStringList> StagedFiles::deliver() {
     const auto oldOf = [](const Piece& piece) { return piece.made + QStringLiteral(".old"); };
     for (const Piece& piece : pieces_) {
         if (auto may = checkPlace(piece.path); !may)
-            return tl::unexpected(may.error());
+            return std::unexpected(may.error());
     }
     QStringList done;
     for (const Piece& piece : pieces_) {

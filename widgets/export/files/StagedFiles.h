@@ -74,6 +74,6 @@ private:
     int failure_ = 0;
 };
 
-tl::unexpected<raft::Error> cannotWrite(const QString& path, const QString& reason);
+std::unexpected<raft::Error> cannotWrite(const QString& path, const QString& reason);
 
 } // namespace raftarium

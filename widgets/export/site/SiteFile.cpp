@@ -298,7 +298,7 @@ QJsonObject pageTexts() {
 raft::Expected<QStringList> writeSite(const QString& folder, const ExportProgress& progress) {
     const auto program = browserProgram("site", progress);
     if (!program)
-        return tl::unexpected(program.error());
+        return std::unexpected(program.error());
     const QJsonObject runs = runsJson();
     const QJsonArray lessons = lessonsJson();
     QJsonArray presets;
@@ -332,7 +332,7 @@ raft::Expected<QStringList> writeSite(const QString& folder, const ExportProgres
         if (!QDir().mkpath(QFileInfo(path).path()))
             return raft::failure(path.toStdString(), QT_TRANSLATE_NOOP("text", "the folder cannot be created"));
         if (auto saved = raft::saveFile(systemName(path), content.toStdString()); !saved)
-            return tl::unexpected(saved.error());
+            return std::unexpected(saved.error());
         written += path;
     }
     return written;

@@ -92,7 +92,7 @@ raft::Expected<void> PagePractice::answer(const Json& said, const Words& words, 
     if (step == "open" || !practice_) {
         const auto id = exercises::exerciseNamed(text(said, "name"));
         if (!id)
-            return tl::unexpected(id.error());
+            return std::unexpected(id.error());
         if (!practice_)
             practice_.emplace(*id, flag(said, "isMixed"));
         if (practice_->exercise().id != *id)
@@ -119,7 +119,7 @@ raft::Expected<void> PagePractice::answer(const Json& said, const Words& words, 
         return {};
     return proofOf(exercise, practice_->given(),
                    [&words](const std::string& source) { return words.translated(source); })
-        .map([&answer](const raft::Scenario& run) { answer["run"] = raft::writeScenario(run); });
+        .transform([&answer](const raft::Scenario& run) { answer["run"] = raft::writeScenario(run); });
 }
 
 } // namespace scene

@@ -24,12 +24,12 @@ bool takesQuestions(const Page& page) { return !page.settings().hidesFuture && !
 raft::Expected<void> poseQuestion(const Page& page, const Json& said, const Words& words, Json& answer) {
     const auto question = questionIn(said, page.timeline().present());
     if (!question)
-        return tl::unexpected(question.error());
+        return std::unexpected(question.error());
     const bool counts = flag(said, "counts");
     answer["title"] = words.say(counts ? kHowLikely : explore::wordsOf(*question, page.timeline().present()));
     if (counts)
         answer["choices"] = oddsChoices(words);
-    return inquiryJob(page.timeline(), *question).map([&answer, counts](Json job) {
+    return inquiryJob(page.timeline(), *question).transform([&answer, counts](Json job) {
         job["counts"] = counts;
         answer["job"] = std::move(job);
     });
@@ -40,14 +40,16 @@ raft::Expected<explore::Table> wantedTable(const Page& page, const Json& said) {
     if (from == "figure7")
         return explore::Table{explore::figure7()};
     if (from == "now")
-        return explore::tableOf(page.timeline().present()).map([](const auto& logs) { return explore::Table{logs}; });
+        return explore::tableOf(page.timeline().present()).transform([](const auto& logs) {
+            return explore::Table{logs};
+        });
     return explore::tableFrom(text(said, "text"));
 }
 
 raft::Expected<void> describeTable(const Page& page, const Json& said, Json& answer) {
     const auto table = wantedTable(page, said);
     if (!table)
-        return tl::unexpected(table.error());
+        return std::unexpected(table.error());
     answer["text"] = explore::textOf(table->logs, table->notes);
     answer["firstIndex"] = table->notes.firstIndex;
     answer["job"] = logsJob(*table);
@@ -87,12 +89,12 @@ void tellCaptions(Page& page) {
 raft::Expected<void> showWitness(Page& page, const Json& said) {
     const auto witness = witnessIn(said.value("proof", Json()), page.timeline().present());
     if (!witness)
-        return tl::unexpected(witness.error());
+        return std::unexpected(witness.error());
     const std::string name = text(said, "name");
     return page
         .addFuture(
             [&](raft::Timeline& timeline) { return explore::play(*witness, timeline, name, explore::inEnglish); })
-        .map([&page] { tellCaptions(page); });
+        .transform([&page] { tellCaptions(page); });
 }
 
 } // namespace
@@ -150,7 +152,7 @@ raft::Expected<void> PageQuestions::answer(Page* page, const Json& said, const W
         return showWitness(*page, said);
     if (verb == "begin") {
         job_.reset();
-        return SearchJob::begin(said).map([this](std::unique_ptr<SearchJob> job) { job_ = std::move(job); });
+        return SearchJob::begin(said).transform([this](std::unique_ptr<SearchJob> job) { job_ = std::move(job); });
     }
     if (isShown && verb == "tell")
         tellCaptions(*page);

@@ -175,7 +175,7 @@ raft::Expected<std::unique_ptr<SearchJob>> beginOdds(const Json& job, const raft
         assumptions.weather = raft::weatherAt(faults - 1);
     auto futures = explore::Futures::begin(cluster, assumptions, entry);
     if (!futures)
-        return tl::unexpected(futures.error());
+        return std::unexpected(futures.error());
     return std::make_unique<OddsJob>(cluster, assumptions, entry, std::move(*futures));
 }
 
@@ -253,7 +253,7 @@ raft::Expected<Json> inquiryJob(const raft::Timeline& timeline, const explore::F
     const raft::Moment moment = timeline.moment();
     auto run = raft::writeRecording(explore::pastOf(timeline));
     if (!run)
-        return tl::unexpected(run.error());
+        return std::unexpected(run.error());
     Json job = jsonOfQuestion(question);
     job["run"] = std::move(*run);
     job["event"] = moment.events;
@@ -293,19 +293,19 @@ raft::Expected<std::unique_ptr<SearchJob>> SearchJob::begin(const Json& job) {
     if (text(job, "topic") == "logs") {
         auto table = explore::tableFrom(text(job, "logs"));
         if (!table)
-            return tl::unexpected(table.error());
+            return std::unexpected(table.error());
         return std::make_unique<LogsJob>(std::move(*table));
     }
     const auto past = raft::readScenario(text(job, "run"));
     if (!past)
-        return tl::unexpected(past.error().front());
+        return std::unexpected(past.error().front());
     const raft::Timeline timeline =
         explore::timelineAt(*past, wholeIn<raft::EventIndex>(job, "event"), wholeIn<raft::Time>(job, "time"));
     if (momentKeyOf(timeline.present()) != text(job, "moment"))
         return raft::failure({}, QT_TRANSLATE_NOOP("text", "the search could not repeat the run up to this moment"));
     const auto question = questionIn(job, timeline.present());
     if (!question)
-        return tl::unexpected(question.error());
+        return std::unexpected(question.error());
     if (flag(job, "counts"))
         return beginOdds(job, timeline.present(), {question->server, question->index});
     return std::make_unique<InquiryJob>(timeline, *question);
@@ -324,7 +324,7 @@ raft::Expected<explore::Witness> witnessIn(const Json& json, const raft::Cluster
         }
         auto action = raft::readAction(unplaced.dump(), cluster.servers());
         if (!action)
-            return tl::unexpected(action.error());
+            return std::unexpected(action.error());
         witness.actions.push_back({.event = wholeIn<raft::EventIndex>(step, "event"),
                                    .time = wholeIn<raft::Time>(step, "time"),
                                    .action = std::move(*action)});

@@ -2,7 +2,7 @@
 # Uses the program once on any system, from a build or from a package:
 # cmake -Dprogram=PATH [-Demulator=wine] [-Dhas_pages=ON] -P Smoke.cmake
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set(root ${CMAKE_CURRENT_LIST_DIR}/../../../..)
 set(folder "my 课程")
 file(REMOVE_RECURSE ${folder})
