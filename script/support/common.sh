@@ -76,10 +76,8 @@ compile() {
     local targets=() warned=build/$1/warned status=0
     (($# == 1)) || targets=(--target "${@:2}")
     if [[ ${warnings_are_errors-} == yes && -e $warned ]]; then
-        # What is up to date would keep its warnings to itself. The compiler cache repeats them.
-        cmake --build --preset "$1" --target clean >/dev/null
-        [[ ! -f build/web/build.ninja ]] || cmake --build build/web --target clean >/dev/null
-        rm "$warned"
+        # An object that is up to date would keep its warnings to itself.
+        xargs rm -f "$warned" <"$warned"
     fi
     NINJA_STATUS='[%f/%t] ' cmake --build --preset "$1" "${targets[@]}" </dev/null 2>&1 |
         tee "build/$1/build.log" | progress "$1" || status=$?
@@ -91,7 +89,9 @@ compile() {
         return
     fi
     if grep -qE ': warning: .*\[-W' "build/$1/build.log"; then
-        touch "$warned"
+        # The steps of the browser's program begin with "--".
+        awk -v own="build/$1" '/Building CXX object / { object = ($1 == "--" ? "build/web" : own) "/" $NF }
+            /: warning: .*\[-W/ && object { print object }' "build/$1/build.log" | sort -u >>"$warned"
         if [[ ${warnings_are_errors-} == yes ]] && ((status == 0)); then
             say "building $1: the warnings above are errors here"
             status=1

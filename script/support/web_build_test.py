@@ -67,6 +67,16 @@ class ScriptRun(made_up.System):
         self.start()
         self.assertNotIn("failed", self.start())
 
+    def test_a_developers_build_repeats_a_warning_and_keeps_other_objects(self):
+        self.add_real("awk env sort xargs")
+        warns = r"printf '[1/9] Building CXX object a.o\na.cpp:1: warning: x [-Wx]\n'"
+        self.add_stand_ins({"compile-desktop": f"[ -f a.o ] || {warns}; touch a.o"})
+        other = self.write("clone/build/release/b.o")
+        self.assertIn("warning: x", self.start())
+        result = self.call("env", "warnings_are_errors=yes", "script/build")
+        self.assertIn("the warnings above are errors", result.stderr)
+        self.assertTrue(other.exists())
+
     def test_precompiled_headers_are_made_again_after_an_upgrade(self):
         stale = "[ ! -f a.pch ] || { echo 'stddef.h has been modified since the precompiled header'; exit 1; }; touch program.wasm.gz"
         self.add_stand_ins({"compile-desktop": stale, "compile-web": stale})
