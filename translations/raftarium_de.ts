@@ -32132,6 +32132,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>ein Aufholen</translation>
     </message>
     <message>
+        <source>a lost majority</source>
+        <translation>eine verlorene Mehrheit</translation>
+    </message>
+    <message>
+        <source>a restart</source>
+        <translation>ein Neustart</translation>
+    </message>
+    <message>
         <source>Unlike a crash, a pause loses nothing, not even the commit index.</source>
         <translation>Anders als ein Absturz bewahrt eine Pause alles, auch den Commit-Index.</translation>
     </message>

@@ -32100,6 +32100,14 @@ Click to go to the event that wrote it.</source>
         <translation>一次追赶</translation>
     </message>
     <message>
+        <source>a lost majority</source>
+        <translation>失去多数派</translation>
+    </message>
+    <message>
+        <source>a restart</source>
+        <translation>一次重启</translation>
+    </message>
+    <message>
         <source>Unlike a crash, a pause loses nothing, not even the commit index.</source>
         <translation>与崩溃不同，暂停会保留一切，包括提交索引。</translation>
     </message>

@@ -109,6 +109,9 @@ private:
         sayOf(id, sentence);
         StoryStep& step = telling_.steps.back();
         step.commands = missedBy(cluster_, *cluster_.findHost(id));
+        // Whoever lacks a committed command also lacks those that wait behind it.
+        if (!step.commands.empty() && telling_.isSound)
+            step.commands.append_range(openAtLeader(cluster_));
         // A paused server has other words for a later term.
         const ServerId leader = knownLeader(cluster_);
         const bool missedElection =

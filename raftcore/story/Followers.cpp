@@ -26,6 +26,17 @@ std::vector<IndexedEntry> missedBy(const Cluster& cluster, const Host& host) {
                                                                             : commandsFrom(committed, shared + 1);
 }
 
+std::vector<IndexedEntry> openAtLeader(const Cluster& cluster) {
+    const ServerId leader = knownLeader(cluster);
+    if (leader == 0)
+        return {};
+    const Log& log = cluster.server(leader).persistent.log;
+    const Index committed = cluster.committed().lastIndex();
+    if (!log.has(committed) || log.termAt(committed) != cluster.committed().lastTerm())
+        return {};
+    return commandsFrom(log, committed + 1);
+}
+
 Followers::Followers(const Cluster& start) {
     if (const ServerId leader = knownLeader(start); leader != 0)
         compareWith(start, leader, false);

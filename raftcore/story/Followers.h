@@ -63,5 +63,7 @@ private:
 
 /// The committed commands that a server lacks. Empty if they are too many to look at, or compacted.
 std::vector<IndexedEntry> missedBy(const Cluster& cluster, const Host& host);
+/// The commands that the leader has after the committed log. Empty without a leader that has all of that log.
+std::vector<IndexedEntry> openAtLeader(const Cluster& cluster);
 
 } // namespace raft::story

@@ -226,8 +226,11 @@ void ExportSource::takeView() {
     const scene::RunView view = scene::readView(scenario_.view, timeline_.present());
     places_ = view.places;
     const bool wantsTable = settings_.parts && settings_.parts->contains(scene::Part::logs);
-    if (settings_.endsOnOutcome && tellsOwnStory() && to_ - from_ <= raft::StoryBook::kLookBack)
-        isAboutNextIndex_ = raft::isAboutSearch(raft::storyOf(timeline_, branch_, from_, to_));
+    if (settings_.endsOnOutcome && tellsOwnStory() && to_ - from_ <= raft::StoryBook::kLookBack) {
+        const std::vector<raft::StoryStep> story = raft::storyOf(timeline_, branch_, from_, to_);
+        isAboutNextIndex_ = raft::isAboutSearch(story);
+        isAboutApplyingAgain_ = raft::isAboutApplyingAgain(story);
+    }
     const bool wantsRows = view.layout == scene::Layout::ring && !settings_.parts && from_ < to_ && tellsOwnStory() &&
                            places_.empty() && suitsRows();
     layout_ = settings_.layout.value_or(wantsTable  ? scene::Layout::ring
@@ -429,8 +432,8 @@ scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usu
     return look;
 }
 
-/// Whether the story tells of a read or a compare-and-set. Their results are understood only beside the value that each
-/// server has.
+/// Whether the story tells of a read, a compare-and-set, or a state that a restart builds again. These are understood
+/// only beside the value that each server has.
 bool ExportSource::isAboutValues() const {
     const auto isRead = [this](const raft::PlacedAction& each) {
         const auto* submit = each.action.as<raft::action::Submit>();
@@ -438,7 +441,8 @@ bool ExportSource::isAboutValues() const {
                (each.action.is<raft::action::Read>() ||
                 (submit && submit->command.kind == raft::CommandKind::compareAndSet));
     };
-    return tellsOwnStory() && std::ranges::any_of(timeline_.history(branch_).actions(), isRead);
+    return isAboutApplyingAgain_ ||
+           (tellsOwnStory() && std::ranges::any_of(timeline_.history(branch_).actions(), isRead));
 }
 
 scene::SlideSurvey ExportSource::survey() const {

@@ -172,6 +172,7 @@ private:
     bool showsAll_ = false;
     /// Whether the story tells how a leader searches a follower's log. That needs indexes, and so rows.
     bool isAboutNextIndex_ = false;
+    bool isAboutApplyingAgain_ = false;
     ExportedSteps ownCaptions_;
     ExportedSteps steps_;
     /// What the pictures of a series need, once the first has been made.

@@ -311,6 +311,10 @@ void showWhatCrashForgets(Steps& steps) {
     if (crash == steps.begin() || std::count_if(crash, again, isCrash) != 1 ||
         std::prev(crash)->kind != StoryKind::committed || std::prev(crash)->event + 1 == crash->event)
         return;
+    // A leader does not hear of its own commit, and the picture of that commit shows what it knows.
+    if (const auto& committers = std::prev(crash)->servers;
+        !committers.empty() && committers.front() == crash->servers.front())
+        return;
     steps.insert(
         crash,
         {crash->event - 1, crash->time, StoryKind::detail, {kHasApplied, again->text.arguments}, again->servers});

@@ -346,7 +346,7 @@ void placeFailedElections(Text& victory, bool areTold) {
     if (failed == victory.next.end() || !isVictory(victory))
         return;
     // One step tells only one of them.
-    const Text failures = *failed;
+    const Text failures = std::move(*failed);
     victory.next.erase(failed);
     if (areTold && failures.source != kNoWinnersBefore)
         return;
@@ -507,6 +507,13 @@ Steps withOneStepPerEvent(const Steps& steps) {
 }
 
 } // namespace
+
+bool isAboutApplyingAgain(const std::vector<StoryStep>& steps) {
+    const auto last = std::find_if(steps.rbegin(), steps.rend(), [](const StoryStep& each) {
+        return each.text.source == kLearnsCommits || (!each.isMinor && each.kind != Kind::standing);
+    });
+    return last != steps.rend() && last->text.source == kLearnsCommits;
+}
 
 bool isAboutSearch(const std::vector<StoryStep>& steps) {
     const auto isSearch = [](const StoryStep& each) { return each.kind == Kind::repair && !each.isMinor; };

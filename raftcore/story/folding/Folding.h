@@ -12,6 +12,8 @@ namespace raft {
 
 /// Whether a leader searches a follower's log in these steps, and nothing rarer happens that the run could be about.
 bool isAboutSearch(const std::vector<StoryStep>& steps);
+/// Whether the story ends with a restarted server that applies its commands again.
+bool isAboutApplyingAgain(const std::vector<StoryStep>& steps);
 
 /// Crashes, or restarts, that follow each other sooner than this are one step.
 inline constexpr Time kQuickSuccession = 200'000;

@@ -5,6 +5,7 @@
 #include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/folding/FoldedActions.h"
+#include "raftcore/story/folding/Folding.h"
 
 #include <algorithm>
 #include <array>
@@ -154,7 +155,11 @@ static std::string outcomeOf(const std::vector<StoryStep>& steps) {
     if (const auto later = count(StoryKind::leader) - 1; later > 0)
         return asWords(later == 1 ? QT_TRANSLATE_NOOP("text", "a new election")
                                   : QT_TRANSLATE_NOOP("text", "new elections"));
-    return count(StoryKind::caughtUp) > 0 ? asWords(QT_TRANSLATE_NOOP("text", "a catch-up")) : "";
+    if (std::ranges::any_of(steps, [](const StoryStep& each) { return story::says(each.text, story::kCannotCommit); }))
+        return asWords(QT_TRANSLATE_NOOP("text", "a lost majority"));
+    if (count(StoryKind::caughtUp) > 0)
+        return asWords(QT_TRANSLATE_NOOP("text", "a catch-up"));
+    return isAboutApplyingAgain(steps) ? asWords(QT_TRANSLATE_NOOP("text", "a restart")) : "";
 }
 
 Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {

@@ -91,6 +91,31 @@ TEST_F(FaultScenes, AServerIsSeenToKnowWhatItsCrashForgets) {
     EXPECT_EQ(history().stateAfter(stepWith("has applied").moment.events).server(1).lastApplied, 1U);
 }
 
+TEST_F(FaultScenes, TheValuesThatACrashForgetsAreDrawn) {
+    settings_.endsOnOutcome = true;
+    act(write(300, "x=1") + R"(, {"at": 500, "do": "stop", "server": 1}, {"at": 585, "do": "restart", "server": 1})",
+        60);
+    EXPECT_TRUE(source_->look({960, 540}, {scene::Part::stage}).options.showKeys);
+    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and a restart");
+}
+
+TEST_F(FaultScenes, ALeaderIsNotSaidToHearOfItsOwnCommit) {
+    act(R"({"at": 256.94, "do": "submit", "server": "leader", "command": "x=1"},
+           {"at": 360.416, "do": "stop", "server": 3}, {"at": 624.058, "do": "restart", "server": 3})",
+        50);
+    EXPECT_TRUE(has(texts(), "applies x=1 again")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "S3 has heard of that commit"));
+}
+
+TEST_F(FaultScenes, AServerThatEndsAnOutageHasMissedTheOpenCommandToo) {
+    act(R"({"at": 298, "do": "stop", "server": 1}, )" + write(386, "x=1") +
+            R"(, {"at": 535, "do": "stop", "server": 2}, )" + write(592, "x=2") +
+            R"(, {"at": 839, "do": "restart", "server": 1})",
+        78);
+    EXPECT_TRUE(has(texts(), "has missed x=1 and x=2")) << raft::listOf(texts(), "\n");
+    EXPECT_EQ(source_->title(), "Raft, step by step: 2 crashes and a lost majority");
+}
+
 TEST_F(FaultScenes, AVideoThatEndsOnARefusalShowsItsWay) {
     act(R"({"at": 353.164, "do": "cut", "from": 1, "to": 2}, {"do": "timeout", "server": 1},
            {"at": 367.76, "do": "stop", "server": 3}, {"at": 368.72, "do": "restart", "server": 3},
