@@ -170,7 +170,7 @@ void ExampleEditor::followFork(raft::BranchId from) {
     // The old future stays as a what-if, unless it was only time passing. A run can have captions that no step shows.
     const bool hasLaterCaptions = std::ranges::count(timeline.tree().bookmarks(), made, &raft::Bookmark::branch) > 0;
     if (!hasLaterActions && !hasLaterCaptions)
-        session_.continueEdit([made](raft::Timeline& run) { static_cast<void>(run.editor().remove(made)); });
+        session_.continueEdit([made](raft::Timeline& run) { std::ignore = run.editor().remove(made); });
     emit session_.statusMessage(tr("The example goes on from here. Add a step to show that."));
 }
 

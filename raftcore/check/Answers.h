@@ -22,7 +22,7 @@ class Answers {
 public:
     Answers() = default;
     /// Watches a cluster from its current state on.
-    explicit Answers(const Cluster& start) : isInDoubt_(start.requests().size() > 0) {}
+    explicit Answers(const Cluster& start) : isInDoubt_(!start.requests().empty()) {}
 
     /// Checks the requests that an event completed; `holds` says whether all properties of Figure 3 hold. Returns only
     /// the first violation of a run.

@@ -154,7 +154,7 @@ Scenario handoutOf(const Example& example) {
         const bool hasBookmark =
             std::any_of(all.begin(), all.end(), [&branch](const Bookmark& each) { return each.branch == branch->id; });
         if (branch->id != kMainBranch && (!example.presents(*branch) || !hasBookmark))
-            static_cast<void>(timeline.editor().remove(branch->id));
+            std::ignore = timeline.editor().remove(branch->id);
     }
     Scenario handout = recordingLike(example.run, timeline);
     handout.title = example.title;

@@ -155,11 +155,11 @@ Repetition repeat(const Script& script, const std::shared_ptr<LiveRun>& live, co
     std::vector<BranchId> ids;
     for (const ScriptBranch& branch : script.branches) {
         if (ids.empty()) {
-            static_cast<void>(timeline.editor().rename(kMainBranch, branch.name));
+            std::ignore = timeline.editor().rename(kMainBranch, branch.name);
         } else {
             timeline.go({ids[branch.parent], 0, 0});
             reach(timeline, *live, branch.fork);
-            static_cast<void>(timeline.editor().startBranch(branch.name));
+            std::ignore = timeline.editor().startBranch(branch.name);
         }
         ids.push_back(timeline.branch());
         repeatBranch(branch, result, *live, keepRunning);
@@ -180,7 +180,7 @@ Expected<BranchId> addCorrectBranch(Timeline& timeline, LiveRun& live, const std
     if (!branch)
         return branch;
     if (const auto taken = timeline.act(action::TakeOver()); !taken) {
-        static_cast<void>(timeline.editor().remove(*branch));
+        std::ignore = timeline.editor().remove(*branch);
         return std::unexpected(taken.error());
     }
     take(timeline, live, steps);

@@ -219,7 +219,7 @@ std::expected<ComputedLog, std::vector<Error>> runsOfLogs(WholeLog one, WholeLog
     // A file can be called "main", like the main branch.
     const Moment beginning{kMainBranch, 0, 0};
     if (!timeline.editor().startBranch(second->files.front(), beginning))
-        static_cast<void>(timeline.editor().startBranch(second->files.front() + " (2)", beginning));
+        std::ignore = timeline.editor().startBranch(second->files.front() + " (2)", beginning);
     follow(timeline, second->log().trace);
     const std::optional<EventIndex> otherPlace = addCaptions(timeline, *second, say);
     Scenario recording = recordingAt(timeline, place ? place : otherPlace);

@@ -71,6 +71,7 @@ private:
             return;
         }
         std::vector<std::string> labels;
+        labels.reserve(question.choices.size());
         for (const raft::Choice& choice : question.choices)
             labels.push_back(choice.label);
         std::erase(labels, "");

@@ -66,7 +66,7 @@ bool Session::take(const raft::Action& action) {
     const std::optional<raft::Action> taken = live_ ? live_->interpret(cluster(), action) : action;
     if (!taken)
         return false;
-    static_cast<void>(append(*taken));
+    std::ignore = append(*taken);
     if (timeline_.branch() != before && !isKept(raft::kMainBranch)) {
         const QString now = branchWords(timeline_, timeline_.branch());
         emit statusMessage(

@@ -49,7 +49,7 @@ private:
         if (branch.from && !enter(branch, pointer))
             return;
         if (!branch.from)
-            static_cast<void>(timeline_.editor().rename(kMainBranch, branch.name));
+            std::ignore = timeline_.editor().rename(kMainBranch, branch.name);
         timeline_.editor().setUnknownFields(branch.unknownFields);
         numbers_[branch.name] = timeline_.branch();
         BranchRun running(timeline_, computing_, pointer, whenRefuted_, result_);

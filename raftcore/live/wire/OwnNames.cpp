@@ -150,6 +150,7 @@ static std::optional<std::vector<OwnEntry>> zipped(const Json& terms, const Json
     if (!commands.is_array() || commands.size() != terms.size())
         return std::nullopt;
     std::vector<OwnEntry> entries;
+    entries.reserve(terms.size());
     for (std::size_t i = 0; i < terms.size(); ++i)
         entries.push_back({wholeOf(&terms[i]).value_or(0), commandOf(Json{{"command", commands[i]}})});
     return entries;

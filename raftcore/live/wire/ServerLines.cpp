@@ -189,6 +189,7 @@ std::string ServerLines::lineOf(const LiveInput& input) {
     if (input.surroundings.applyPause > 0 && dialect_.traits.isLab)
         service += R"(,"applyPause":)" + number(input.surroundings.applyPause);
     std::vector<std::uint32_t> all;
+    all.reserve(servers_);
     for (std::uint32_t each = 0; each < servers_; ++each)
         all.push_back(each + dialect_.traits.first);
     return begin("start") + R"(,"server":)" + number(all[server_ - 1]) + R"(,"servers":[)" + listOf(all, ",") +

@@ -155,6 +155,7 @@ Route linkLine(const StageLayout& layout, raft::ServerId low, raft::ServerId hig
 
 std::vector<Id> busyLinks(const StageFacts& facts) {
     std::vector<Id> links;
+    links.reserve(facts.messages.size());
     for (const MessageFact& message : facts.messages)
         links.push_back(linkId(message.from, message.to));
     for (const LinkFact& link : facts.links) {

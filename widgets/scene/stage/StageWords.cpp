@@ -376,6 +376,7 @@ private:
     /// Whether messages between servers pass this place.
     bool isOnWay(const Rect& place) const {
         std::vector<Point> centers;
+        centers.reserve(layout_.seats.size());
         for (const Seat& seat : layout_.seats)
             centers.push_back(seat.center);
         for (const double x : {place.left(), place.center().x, place.right()}) {
