@@ -91,6 +91,10 @@ function(raftarium_test_program program precompiled)
   # GCC takes a fixture for one of a header, since it stands in a file that a batch includes. It also warns of the `else`
   # inside an EXPECT that follows an `if`.
   target_compile_options(${program} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage;-Wno-dangling-else>")
+  if(arg_PROPERTIES)
+    # RapidCheck's headers use std::aligned_storage, and Clang warns of that even in a system header.
+    target_compile_options(${program} PRIVATE $<$<CXX_COMPILER_ID:Clang,AppleClang>:-Wno-deprecated-declarations>)
+  endif()
   math(EXPR last "${arg_SHARDS} - 1")
   foreach(label IN LISTS labels)
     foreach(shard RANGE ${last})
