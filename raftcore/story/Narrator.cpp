@@ -391,6 +391,33 @@ static Text changeOfSideText(const Sides& before, const Sides& after, const Clus
     return moved.empty() ? Text() : counted(moved.size(), kOneRejoins, kSeveralRejoin, {serverNames(moved, cluster)});
 }
 
+/// Adds to the step of an action what it does to the majority.
+void Narrator::addProspect(const Telling& telling, StoryStep& step, Prospect now, bool isFault, bool isHarmless) {
+    if (prospect_ == Prospect::electionImpossible && now == Prospect::electionPossible)
+        addRaisedTerm(step.text, telling.cluster, elections_.lastWonTerm());
+    // Joining sides takes no majority from a leader, so its lack of one is no news.
+    const bool enablesElection = step.text.source == kJoinsSides && now == Prospect::leaderLacksMajority &&
+                                 explaining::mayElect(telling.cluster);
+    if (isHarmless && telling.event.action->is<action::Stop, action::Pause>() &&
+        isOnlyLearner(telling.cluster, step.servers.front()))
+        return addSentences(step.text, {kIsOnlyLearner, {step.text.arguments.front()}});
+    addSentences(step.text, enablesElection ? kCanElectAgain : prospectText(telling.cluster, now, prospect_));
+    if (now == Prospect::leaderLacksMajority && step.text.source == kSplitsIntoGroups &&
+        !explaining::mayElect(telling.cluster))
+        addSentences(step.text, kNoSideHasMajority);
+    addSentences(step.text, isFault ? Text() : backInTimeText(telling, now));
+    // The picture shows running servers that would seem to make a majority.
+    const bool isStuck = now == Prospect::leaderLacksMajority || now == Prospect::electionImpossible;
+    addSentences(step.text, isStuck ? uncountedText(learnersOf(telling.cluster), telling.cluster) : Text());
+    if (const ServerSet removed = members_.removedButRunning(telling.cluster); !removed.empty() && isStuck)
+        addSentences(step.text, counted(removed.size(), QT_TRANSLATE_NOOP("text", "%1 is removed, and does not count."),
+                                        QT_TRANSLATE_NOOP("text", "%1 are removed, and do not count."),
+                                        {serverNames(removed, telling.cluster)}));
+    addSentences(step.text, isHarmless ? deafFollowerText(telling) : Text());
+    addSentences(step.text, isHarmless ? quietLearnerText(telling) : Text());
+    step.isMinor = false;
+}
+
 void Narrator::observeAction(const Telling& telling) {
     tellAction(telling);
     StoryStep* step = telling.actionStep();
@@ -431,30 +458,7 @@ void Narrator::observeAction(const Telling& telling) {
         addSentences(step->text, {QT_TRANSLATE_NOOP("text", "%1 is not a member, so the cluster does not miss it."),
                                   {telling.cluster.nameOf(stop->server)}});
     } else if (changesLinks && (now != prospect_ || isHarmless) && now != Prospect::unknown) {
-        if (prospect_ == Prospect::electionImpossible && now == Prospect::electionPossible)
-            addRaisedTerm(step->text, telling.cluster, elections_.lastWonTerm());
-        // Joining sides takes no majority from a leader, so its lack of one is no news.
-        const bool enablesElection = step->text.source == kJoinsSides && now == Prospect::leaderLacksMajority &&
-                                     explaining::mayElect(telling.cluster);
-        if (isHarmless && telling.event.action->is<action::Stop, action::Pause>() &&
-            isOnlyLearner(telling.cluster, step->servers.front()))
-            return addSentences(step->text, {kIsOnlyLearner, {step->text.arguments.front()}});
-        addSentences(step->text, enablesElection ? kCanElectAgain : prospectText(telling.cluster, now, prospect_));
-        if (now == Prospect::leaderLacksMajority && step->text.source == kSplitsIntoGroups &&
-            !explaining::mayElect(telling.cluster))
-            addSentences(step->text, kNoSideHasMajority);
-        addSentences(step->text, isFault ? Text() : backInTimeText(telling, now));
-        // The picture shows running servers that would seem to make a majority.
-        const bool isStuck = now == Prospect::leaderLacksMajority || now == Prospect::electionImpossible;
-        addSentences(step->text, isStuck ? uncountedText(learnersOf(telling.cluster), telling.cluster) : Text());
-        if (const ServerSet removed = members_.removedButRunning(telling.cluster); !removed.empty() && isStuck)
-            addSentences(step->text,
-                         counted(removed.size(), QT_TRANSLATE_NOOP("text", "%1 is removed, and does not count."),
-                                 QT_TRANSLATE_NOOP("text", "%1 are removed, and do not count."),
-                                 {serverNames(removed, telling.cluster)}));
-        addSentences(step->text, isHarmless ? deafFollowerText(telling) : Text());
-        addSentences(step->text, isHarmless ? quietLearnerText(telling) : Text());
-        step->isMinor = false;
+        addProspect(telling, *step, now, isFault, isHarmless);
     } else if (changesLinks && !step->isMinor && step->text.source != kLosesDisk) {
         addSentences(step->text, lastingTroubleText(telling.cluster, now, isFault, isReplaceable_));
         addSentences(step->text, stillCutOffText(telling, now));

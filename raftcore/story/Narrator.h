@@ -30,6 +30,8 @@ public:
 
 private:
     void observeAction(const story::Telling& telling);
+    void addProspect(const story::Telling& telling, StoryStep& step, story::Prospect now, bool isFault,
+                     bool isHarmless);
     [[nodiscard]] ServerSet followSides(const story::Telling& telling);
     void tellMistakes(const story::Telling& telling);
     [[nodiscard]] bool hasViolation(const Safety& safety) const;
