@@ -77,7 +77,8 @@ compile() {
     (($# == 1)) || targets=(--target "${@:2}")
     if [[ ${warnings_are_errors-} == yes && -e $warned ]]; then
         # An object that is up to date would keep its warnings to itself.
-        xargs rm -f "$warned" <"$warned"
+        xargs rm -f <"$warned"
+        rm "$warned"
     fi
     NINJA_STATUS='[%f/%t] ' cmake --build --preset "$1" "${targets[@]}" </dev/null 2>&1 |
         tee "build/$1/build.log" | progress "$1" || status=$?
