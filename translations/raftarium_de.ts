@@ -30476,6 +30476,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Konfiguration: wer abstimmt</translation>
     </message>
     <message>
+        <source>the entry that the leader sends there next</source>
+        <translation>der Eintrag, den der Leader als Nächstes dorthin sendet</translation>
+    </message>
+    <message>
         <source>request for a vote</source>
         <translation>Bitte um eine Stimme</translation>
     </message>

@@ -30444,6 +30444,10 @@ Click to go to the event that wrote it.</source>
         <translation>配置：谁有投票权</translation>
     </message>
     <message>
+        <source>the entry that the leader sends there next</source>
+        <translation>领导者接下来发往该服务器的条目</translation>
+    </message>
+    <message>
         <source>request for a vote</source>
         <translation>投票请求</translation>
     </message>

@@ -44,6 +44,12 @@ TEST_F(RepairScenes, ASearchHasRowsAndItsIndexes) {
     EXPECT_TRUE(has(wordsOfFigure(), "nextIndex 3"));
 }
 
+TEST_F(RepairScenes, TheLegendOfASearchExplainsNextIndex) {
+    settings_.hasLegend = true;
+    actSearch();
+    EXPECT_TRUE(has(wordsOfFigure(), "the entry that the leader sends there next"));
+}
+
 TEST_F(RepairScenes, ARestartFromASnapshotEndsWithTheReplay) {
     act(R"({"event": 20, "time": 340955, "do": "submit", "server": "leader", "command": "set x 1"},
            {"event": 38, "time": 438354, "do": "submit", "server": "leader", "command": "set x 2"},

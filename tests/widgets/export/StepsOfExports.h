@@ -66,9 +66,11 @@ protected:
         const PictureLayout layout = layoutOf(*source_, settings_, *formatOf("a.svg"), {source_->moment(1)}, false);
         const scene::Sheet figure = panelsOf(*source_, settings_, layout, always).value();
         Texts written;
-        for (const scene::Primitive& each : figure.parts.front().picture.layers.front().primitives) {
-            if (const auto* text = std::get_if<scene::Text>(&each.shape))
-                written.push_back(text->text);
+        for (const auto& part : figure.parts) {
+            for (const scene::Primitive& each : part.picture.layers.front().primitives) {
+                if (const auto* text = std::get_if<scene::Text>(&each.shape))
+                    written.push_back(text->text);
+            }
         }
         return written;
     }

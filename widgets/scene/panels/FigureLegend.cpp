@@ -43,6 +43,7 @@ const std::vector<FigureItem> kFigureSamples{
     {&Samples::snapshot, QT_TRANSLATE_NOOP("text", "snapshot up to index %1"), 74},
     {&Samples::configuration, QT_TRANSLATE_NOOP("text", "configuration: who votes"), kEntrySample},
     {&Samples::progress, "nextIndex, matchIndex"},
+    {&Samples::nextIndexWord, QT_TRANSLATE_NOOP("text", "the entry that the leader sends there next"), 66},
     {MessageShape::requestVote, QT_TRANSLATE_NOOP("text", "request for a vote")},
     {MessageShape::preVote, QT_TRANSLATE_NOOP("text", "“Would you vote for me?”")},
     {MessageShape::timeoutNow, QT_TRANSLATE_NOOP("text", "“Begin an election now”")},
@@ -129,26 +130,8 @@ static LegendExample exampleOf(const Id& id, const raft::Cluster& cluster, const
     return example;
 }
 
-LegendMarks marksIn(const Picture& picture, const Frame& frame) {
-    const raft::Cluster& cluster = frame.cluster;
-    const StageFacts facts = factsOf(frame);
-    std::set<Id> things;
-    std::map<Id, std::string> tags;
-    std::map<Id, double> widths;
-    std::size_t serverTexts = 0;
-    for (const Layer& layer : picture.layers) {
-        for (const Primitive& each : layer.primitives) {
-            // In rows, these two are mostly words, which need no legend.
-            const bool isProgress = each.id.subject == Subject::nextIndex || each.id.subject == Subject::matchIndex;
-            if (!isProgress || !std::holds_alternative<Text>(each.shape))
-                things.insert(each.id);
-            if (const auto* text = std::get_if<Text>(&each.shape); text && each.id.subject == Subject::lostEntry)
-                tags[each.id] = text->text;
-            if (each.id.subject == Subject::snapshot)
-                widths[each.id] = std::max(widths[each.id], bounds(each).width);
-            serverTexts += each.id.subject == Subject::server && std::holds_alternative<Text>(each.shape) ? 1 : 0;
-        }
-    }
+/// The position of a sample among `kFigureSamples`, if it is one of them.
+static std::optional<std::size_t> itemOf(const Samples::Sample& sample) {
     const auto isAlike = []<class One, class Other>(const One& one, const Other& other) {
         if constexpr (!std::is_same_v<One, Other>)
             return false;
@@ -157,18 +140,48 @@ LegendMarks marksIn(const Picture& picture, const Frame& frame) {
         else
             return one == other;
     };
+    for (std::size_t item = 0; item < kFigureSamples.size(); ++item) {
+        if (std::visit(isAlike, kFigureSamples[item].sample, sample))
+            return item;
+    }
+    return std::nullopt;
+}
+
+LegendMarks marksIn(const Picture& picture, const Frame& frame) {
+    const raft::Cluster& cluster = frame.cluster;
+    const StageFacts facts = factsOf(frame);
+    std::set<Id> things;
+    std::map<Id, std::string> tags;
+    std::map<Id, double> widths;
+    std::size_t serverTexts = 0;
+    bool namesNextIndex = false;
+    for (const Layer& layer : picture.layers) {
+        for (const Primitive& each : layer.primitives) {
+            // In rows, these two are mostly words and not signs.
+            const bool isProgress = each.id.subject == Subject::nextIndex || each.id.subject == Subject::matchIndex;
+            if (!isProgress || !std::holds_alternative<Text>(each.shape))
+                things.insert(each.id);
+            else if (each.id.subject == Subject::nextIndex)
+                namesNextIndex = true;
+            if (const auto* text = std::get_if<Text>(&each.shape); text && each.id.subject == Subject::lostEntry)
+                tags[each.id] = text->text;
+            if (each.id.subject == Subject::snapshot)
+                widths[each.id] = std::max(widths[each.id], bounds(each).width);
+            serverTexts += each.id.subject == Subject::server && std::holds_alternative<Text>(each.shape) ? 1 : 0;
+        }
+    }
     // A small disc has only a name and a term. A large one names its role, and a dot does not look like the samples.
     const bool hasSmallDiscs = serverTexts > facts.servers.size() && serverTexts <= 2 * facts.servers.size();
     LegendMarks marks;
     for (const Id& id : things) {
         for (const Samples::Sample& sample : samplesFor(id, frame, facts, hasSmallDiscs)) {
-            for (std::size_t item = 0; item < kFigureSamples.size(); ++item) {
-                if (std::visit(isAlike, kFigureSamples[item].sample, sample) &&
-                    marks.try_emplace(item, exampleOf(id, cluster, facts)).second)
-                    std::tie(marks[item].tag, marks[item].width) = std::pair(tags[id], widths[id]);
-            }
+            if (const auto item = itemOf(sample);
+                item && marks.try_emplace(*item, exampleOf(id, cluster, facts)).second)
+                std::tie(marks[*item].tag, marks[*item].width) = std::pair(tags[id], widths[id]);
         }
     }
+    if (namesNextIndex)
+        marks.try_emplace(*itemOf(&Samples::nextIndexWord));
     return marks;
 }
 

@@ -101,6 +101,10 @@ public:
         drawMatchSign(sketch_, middle.x + 14 * unit_, middle.y - 13 * unit_, middle.y + 13 * unit_, 6 * unit_);
     }
 
+    void nextIndexWord(const Rect& place) const {
+        sketch_.centeredText(place.center(), "nextIndex", {13 * unit_, Weight::semiBold}, sketch_.theme().ink);
+    }
+
     void cutLink(const Rect& place) const {
         const Stroke bar{sketch_.theme().danger, 2.2 * unit_, {}};
         for (const double side : {-1.0, 1.0}) {
