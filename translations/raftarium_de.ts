@@ -32300,8 +32300,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Seine Platte hat Term %1 und seine Stimme für %2 behalten.</translation>
     </message>
     <message>
-        <source>The new leader got %1 after the crash.</source>
-        <translation>Der neue Leader hat %1 nach dem Absturz bekommen.</translation>
+        <source>The crashed leader had already sent %1 to the new one.</source>
+        <translation>Der abgestürzte Leader hatte %1 schon an den neuen gesendet.</translation>
     </message>
     <message>
         <source>Each got %1.</source>

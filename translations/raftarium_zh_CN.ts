@@ -32268,8 +32268,8 @@ Click to go to the event that wrote it.</source>
         <translation>它的磁盘保留了任期 %1 和投给 %2 的票。</translation>
     </message>
     <message>
-        <source>The new leader got %1 after the crash.</source>
-        <translation>新领导者在那次崩溃之后收到了 %1。</translation>
+        <source>The crashed leader had already sent %1 to the new one.</source>
+        <translation>崩溃的领导者此前已把 %1 发给新领导者。</translation>
     </message>
     <message>
         <source>Each got %1.</source>

@@ -383,9 +383,10 @@ void Commands::tellLack(const Telling& telling) const {
     // The picture of the crash shows its log without them.
     const bool cameLate =
         open_.at({held.front().index, held.front().entry.term}).fromCrashed.contains(telling.host->id());
-    addSentences(step.text, {cameLate ? QT_TRANSLATE_NOOP("text", "The new leader got %1 after the crash.")
-                                      : QT_TRANSLATE_NOOP("text", "The new leader still holds %1."),
-                             {commandNames(held)}});
+    addSentences(step.text,
+                 {cameLate ? QT_TRANSLATE_NOOP("text", "The crashed leader had already sent %1 to the new one.")
+                           : QT_TRANSLATE_NOOP("text", "The new leader still holds %1."),
+                  {commandNames(held)}});
 }
 
 void Commands::commit(const Telling& telling) {

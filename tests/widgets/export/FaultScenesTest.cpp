@@ -132,7 +132,7 @@ TEST_F(FaultScenes, ARetriedCompareAndSetIsSaidToFailEverywhere) {
             write(887, "cas lock free A") + ", " + write(1288, "get lock"),
         121);
     expectEverywhere("Entry 3 fails and changes nothing");
-    EXPECT_TRUE(has(texts(), "after the crash.")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "The crashed leader had already sent")) << raft::listOf(texts(), "\n");
 }
 
 TEST_F(FaultScenes, LeadersThatDeposeEachOtherLeaveAPanelForTheRefusal) {
