@@ -31321,6 +31321,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>eine Übergabe</translation>
     </message>
     <message>
+        <source>So the unanswered %1 was not lost.</source>
+        <translation>Das unbeantwortete %1 ging also nicht verloren.</translation>
+    </message>
+    <message>
+        <source>So the unanswered %1 were not lost.</source>
+        <translation>Die unbeantworteten %1 gingen also nicht verloren.</translation>
+    </message>
+    <message>
+        <source>a failed handover</source>
+        <translation>eine gescheiterte Übergabe</translation>
+    </message>
+    <message>
         <source> handovers</source>
         <translation> Übergaben</translation>
     </message>

@@ -31289,6 +31289,18 @@ Click to go to the event that wrote it.</source>
         <translation>一次交接</translation>
     </message>
     <message>
+        <source>So the unanswered %1 was not lost.</source>
+        <translation>可见未获应答的 %1 并没有丢失。</translation>
+    </message>
+    <message>
+        <source>So the unanswered %1 were not lost.</source>
+        <translation>可见未获应答的 %1 都没有丢失。</translation>
+    </message>
+    <message>
+        <source>a failed handover</source>
+        <translation>一次失败的交接</translation>
+    </message>
+    <message>
         <source> handovers</source>
         <translation> 次交接</translation>
     </message>

@@ -324,7 +324,7 @@ void Commands::tellUnheard(const Telling& telling, const IndexedEntry& command, 
 }
 
 /// Adds to the step of a leader's crash what it leaves undecided.
-void Commands::tellOpenAtCrash(const Telling& telling) const {
+void Commands::tellOpenAtCrash(const Telling& telling) {
     constexpr std::size_t kMostNamed = 3;
     StoryStep* step = telling.actionStep();
     const ServerState& state = telling.state();
@@ -338,6 +338,8 @@ void Commands::tellOpenAtCrash(const Telling& telling) const {
         return;
     step->text.next.insert(step->text.next.begin(),
                            {Text(kStillOpen, {telling.name(), commandNames(left)}), Text(kHasNoAnswer)});
+    for (const IndexedEntry& each : left)
+        open_.at({each.index, each.entry.term}).isUnanswered = true;
     step->commands = std::move(left);
 }
 
@@ -393,6 +395,7 @@ void Commands::commit(const Telling& telling) {
     const Log& log = telling.cluster.committed();
     committed_ = log.lastIndex();
     std::vector<IndexedEntry> done;
+    std::vector<IndexedEntry> unanswered;
     std::vector<Key> replaced;
     bool hasOldEntries = false;
     Time since = kNever;
@@ -407,6 +410,8 @@ void Commands::commit(const Telling& telling) {
             continue;
         }
         (open.isCounted ? counted_ : done).push_back({key.first, open.entry});
+        if (open.isUnanswered && !open.isRetried)
+            unanswered.push_back(done.back());
         hasOldEntries = hasOldEntries || (!open.isCounted && key.second < log.lastTerm());
         since = open.since;
         if (constexpr std::size_t kMostDone = 16;
@@ -416,6 +421,9 @@ void Commands::commit(const Telling& telling) {
     }
     if (!done.empty())
         tellCommitted(telling, std::move(done), hasOldEntries, since);
+    if (!unanswered.empty())
+        addSentences(telling.steps.back().text,
+                     counted(unanswered.size(), kUnansweredIsKept, kUnansweredAreKept, {commandNames(unanswered)}));
     if (!replaced.empty())
         tellLost(telling, replaced, true);
 }

@@ -33,6 +33,8 @@ private:
         bool isRetried = false;
         bool wasOnMajority = false;
         bool isDeletionTold = false;
+        /// The story has said that its client gets no answer.
+        bool isUnanswered = false;
         /// Its leader could not commit it when it arrived, and no majority has held it since.
         bool isStuck = false;
         /// The followers that a leader without a majority can copy it to, and that do not have it yet.
@@ -62,7 +64,7 @@ private:
     [[nodiscard]] Index duplicateOf(const Telling& telling, const IndexedEntry& command) const;
     static void tellCopies(const Telling& telling, const IndexedEntry& command, Open& open);
     void tellUnheard(const Telling& telling, const IndexedEntry& command, Open& open) const;
-    void tellOpenAtCrash(const Telling& telling) const;
+    void tellOpenAtCrash(const Telling& telling);
     void tellOldTerm(const Telling& telling);
     void tellLack(const Telling& telling) const;
     void commit(const Telling& telling);

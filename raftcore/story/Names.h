@@ -214,6 +214,8 @@ inline constexpr const char* kReadMisses =
     QT_TRANSLATE_NOOP("text", "%1 was committed, but the read does not return it.");
 inline constexpr const char* kStillOpen = QT_TRANSLATE_NOOP("text", "%1 had not yet committed %2.");
 inline constexpr const char* kHasNoAnswer = QT_TRANSLATE_NOOP("text", "The client gets no answer.");
+inline constexpr const char* kUnansweredIsKept = QT_TRANSLATE_NOOP("text", "So the unanswered %1 was not lost.");
+inline constexpr const char* kUnansweredAreKept = QT_TRANSLATE_NOOP("text", "So the unanswered %1 were not lost.");
 inline constexpr const char* kAppendsDuplicate =
     QT_TRANSLATE_NOOP("text", "%1 treats it as a new command, although it repeats entry %2.");
 inline constexpr const char* kExecutedAgain =

@@ -66,7 +66,9 @@ static bool tellsInheritance(const Text& aside) {
 
 Text briefTextOf(const StoryStep& step) {
     Text text = step.text;
-    std::erase_if(text.next, tellsInheritance);
+    std::erase_if(text.next, [](const Text& each) {
+        return tellsInheritance(each) || each.source == kUnansweredIsKept || each.source == kUnansweredAreKept;
+    });
     // That several can crash at once is rather the point than an aside.
     const bool isOfSeveral = text.source == kSeveralCrash;
     std::erase_if(text.next,

@@ -91,11 +91,13 @@ bool isOf(const Action& action) {
     return action.is<Kinds...>();
 }
 
+constexpr const char* kHandover = QT_TRANSLATE_NOOP("text", "a handover");
+
 constexpr auto kKindWords = std::to_array<KindWords>({
     {isOf<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote>,
      QT_TRANSLATE_NOOP("text", "a change of members"), QT_TRANSLATE_NOOP("text", " changes of members")},
     {isOf<action::TakeSnapshot>, QT_TRANSLATE_NOOP("text", "a snapshot"), QT_TRANSLATE_NOOP("text", " snapshots")},
-    {isOf<action::Transfer>, QT_TRANSLATE_NOOP("text", "a handover"), QT_TRANSLATE_NOOP("text", " handovers")},
+    {isOf<action::Transfer>, kHandover, QT_TRANSLATE_NOOP("text", " handovers")},
     // It can take several actions to make one partition, so their number says nothing.
     {isOf<action::Partition>, QT_TRANSLATE_NOOP("text", "a partition"), nullptr},
     {isOf<action::Cut>, QT_TRANSLATE_NOOP("text", "a cut link"), QT_TRANSLATE_NOOP("text", " cut links")},
@@ -144,6 +146,10 @@ static std::vector<std::string> kindsOf(const std::vector<Action>& actions) {
     return kinds;
 }
 
+static bool tells(const std::vector<StoryStep>& steps, const char* sentence) {
+    return std::ranges::any_of(steps, [sentence](const StoryStep& each) { return story::says(each.text, sentence); });
+}
+
 /// What has come of the actions, in a few words; empty if nothing stands out.
 static std::string outcomeOf(const std::vector<StoryStep>& steps) {
     const auto count = [&steps](StoryKind kind) {
@@ -155,7 +161,7 @@ static std::string outcomeOf(const std::vector<StoryStep>& steps) {
     if (const auto later = count(StoryKind::leader) - 1; later > 0)
         return asWords(later == 1 ? QT_TRANSLATE_NOOP("text", "a new election")
                                   : QT_TRANSLATE_NOOP("text", "new elections"));
-    if (std::ranges::any_of(steps, [](const StoryStep& each) { return story::says(each.text, story::kCannotCommit); }))
+    if (tells(steps, story::kCannotCommit))
         return asWords(QT_TRANSLATE_NOOP("text", "a lost majority"));
     if (count(StoryKind::caughtUp) > 0)
         return asWords(QT_TRANSLATE_NOOP("text", "a catch-up"));
@@ -176,6 +182,8 @@ Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
     std::vector<std::string> words = kindsOf(withoutShutdowns(actions, steps));
     if (words.empty())
         return {};
+    if (tells(steps, story::kTransferTimesOut) && !tells(steps, story::kTakesOverLate))
+        std::ranges::replace(words, asWords(kHandover), asWords(QT_TRANSLATE_NOOP("text", "a failed handover")));
     // "A handover and a new election" would name one thing twice.
     if (const std::string outcome = outcomeOf(steps);
         !outcome.empty() && words.size() == 1 && std::none_of(actions.begin(), actions.end(), isOf<action::Transfer>))

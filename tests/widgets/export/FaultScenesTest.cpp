@@ -116,6 +116,17 @@ TEST_F(FaultScenes, AServerThatEndsAnOutageHasMissedTheOpenCommandToo) {
     EXPECT_EQ(source_->title(), "Raft, step by step: 2 crashes and a lost majority");
 }
 
+TEST_F(FaultScenes, TheCommitOfAnUnansweredCommandRecallsThat) {
+    act(write(294, "x=1") + R"(, {"do": "stop", "server": 3}, )" + write(887, "y=2"), 80);
+    expectEverywhere("So the unanswered x=1 was not lost.");
+}
+
+TEST_F(FaultScenes, ATitleSaysThatAHandoverHasFailed) {
+    act(R"({"at": 300, "do": "stop", "server": 2}, {"at": 400, "do": "transfer", "to": 2}, )" + write(800, "x=1"), 80,
+        3, R"({"leadershipTransfer": true})");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and a failed handover");
+}
+
 TEST_F(FaultScenes, AVideoThatEndsOnARefusalShowsItsWay) {
     act(R"({"at": 353.164, "do": "cut", "from": 1, "to": 2}, {"do": "timeout", "server": 1},
            {"at": 367.76, "do": "stop", "server": 3}, {"at": 368.72, "do": "restart", "server": 3},
