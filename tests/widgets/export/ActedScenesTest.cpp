@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/widgets/export/ActedScenes.h"
 #include "tests/Sizes.h"
-#include "tests/widgets/export/RandomScene.h"
+#include "tests/support/runs/RandomScene.h"
 #include "widgets/scene/frame/Details.h"
 #include "widgets/scene/stage/ClientGlyph.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/runs/RandomScene.h"
 #include "tests/widgets/export/ActedScenes.h"
-#include "tests/widgets/export/RandomScene.h"
 #include "widgets/scene/frame/Details.h"
 #include "widgets/scene/stage/Badges.h"
 #include "widgets/text/Catalogue.h"

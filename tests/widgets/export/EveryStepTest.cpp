@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/Sizes.h"
+#include "tests/support/runs/RandomScene.h"
 #include "tests/support/scene/PictureChecks.h"
-#include "tests/widgets/export/RandomScene.h"
 #include "widgets/export/ExportSteps.h"
 #include "widgets/page/RunView.h"
 #include "widgets/paint/PictureFont.h"

@@ -2,7 +2,7 @@
 #include "widgets/export/ExportSteps.h"
 #include "raftcore/story/StoryBook.h"
 #include "tests/Sizes.h"
-#include "tests/widgets/export/RandomScene.h"
+#include "tests/support/runs/RandomScene.h"
 #include "tests/widgets/export/StepsOfExports.h"
 #include "widgets/export/ExportOptions.h"
 #include "widgets/export/FigureSheet.h"

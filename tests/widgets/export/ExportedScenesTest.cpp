@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/StoryBook.h"
 #include "tests/Sizes.h"
-#include "tests/widgets/export/RandomScene.h"
+#include "tests/support/runs/RandomScene.h"
 #include "tests/widgets/export/StepsOfExports.h"
 #include "widgets/export/FigureSheet.h"
 #include "widgets/scene/sheet/Svg.h"

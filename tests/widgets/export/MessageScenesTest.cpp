@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/runs/RandomScene.h"
 #include "tests/widgets/export/ActedScenes.h"
-#include "tests/widgets/export/RandomScene.h"
 
 // Scenes that turn on single messages: lost answers, heartbeats that go on, and snapshots.
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/Sizes.h"
+#include "tests/support/runs/RandomScene.h"
 #include "tests/widgets/export/ActedScenes.h"
-#include "tests/widgets/export/RandomScene.h"
 
 // In scenes with several faults, no export may lose what explains the next picture.
 

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/ClientView.h"
+
+#include "raftcore/history/TimelineCursor.h"
+#include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/Standing.h"
+#include "raftcore/story/StoryBook.h"
+
+#include <algorithm>
+
+namespace raft {
+
+bool canCommitWrites(const Cluster& cluster) {
+    const ServerId id = story::knownLeader(cluster);
+    if (id == 0)
+        return false;
+    const Host& host = *cluster.findHost(id);
+    const ServerState& leader = host.server.state();
+    if (host.paused || host.diskState == DiskState::full || leader.transferTarget != 0)
+        return false;
+    if (!story::reachesMajority(cluster, id, MessageKind::appendEntries))
+        return story::mayCommitNewEntries(cluster, id);
+    ServerSet followers;
+    for (const ServerId each : story::reachOf(cluster, id, MessageKind::appendEntries)) {
+        if (cluster.server(each).persistent.currentTerm <= leader.persistent.currentTerm)
+            followers.insert(each);
+    }
+    return leader.configuration.isMajority(followers);
+}
+
+ClientView::ClientView(const Timeline& timeline, BranchId branch, EventIndex from, EventIndex to) {
+    const Cluster end = timeline.history(branch).stateAfter(to);
+    if (to - from > StoryBook::kLookBack || end.hasGuests() || !end.clients().empty() || end.load().rate > 0)
+        return;
+    TimelineCursor cursor(timeline);
+    cursor.seek(branch, from);
+    bool wasWorking = canCommitWrites(cursor.cluster());
+    for (EventIndex index = from; index < to; ++index) {
+        const Event event = cursor.event(branch, index, Extent::withoutChanges);
+        addRequests(event, cursor.cluster());
+        if ((event.record.marks & mark::kCommit) != 0 && !requests_.empty())
+            addAnswersOfCommit(cursor.cluster());
+        if (event.action)
+            actions_.push_back(index);
+        const bool isWorking =
+            canCommitWrites(cursor.cluster()) &&
+            (wasWorking || (event.record.marks & mark::kCommit) != 0 || !hasWaitingWrite(cursor.cluster()));
+        followOutages(event, cursor.cluster(), std::exchange(wasWorking, isWorking), isWorking);
+    }
+    // People change several things while the clock stands still. No client notices what lies between.
+    std::erase_if(outages_, [](const Span& each) { return each.last != kNoEvent && each.end == each.begin; });
+    // With a rule left out, even a leader without a majority may commit.
+    if (!story::isPredictable(end))
+        outages_.clear();
+}
+
+bool ClientView::hasWaitingWrite(const Cluster& cluster) const {
+    return std::ranges::any_of(requests_, [&cluster](const auto& each) {
+        const Request& request = cluster.requests()[static_cast<std::size_t>(each.first - 1)];
+        return each.second.index > 0 && request.status == RequestStatus::waiting && request.server == cluster.leader();
+    });
+}
+
+void ClientView::followOutages(const Event& event, const Cluster& after, bool wasWorking, bool isWorking) {
+    const EventIndex events = after.eventCount();
+    if (event.action && !event.action->is<action::Submit, action::Read>() && !outages_.empty()) {
+        Span& last = outages_.back();
+        if (last.last == kNoEvent)
+            last.isHandover = false;
+        else
+            last.forgottenAfter = std::min(last.forgottenAfter, events);
+    }
+    if (wasWorking && !isWorking)
+        outages_.push_back({.first = events,
+                            .begin = after.now(),
+                            .isHandover = event.action && event.action->is<action::Transfer>()});
+    else if (!wasWorking && isWorking && !outages_.empty())
+        std::tie(outages_.back().last, outages_.back().end) = std::pair(events, after.now());
+}
+
+/// False if that cannot be told, since the beginning of the log is compacted or far back.
+static bool missesCommittedValue(const Request& read, const Cluster& cluster) {
+    constexpr Index kLongestReplay = 200;
+    const Log& committed = cluster.committed();
+    if (committed.baseIndex() > 0 || committed.lastIndex() > kLongestReplay)
+        return false;
+    Store store;
+    for (Index index = 1; index <= committed.lastIndex(); ++index) {
+        if (const Command* command = committed.at(index).command())
+            store.apply(*command, index);
+    }
+    return store.read(read.command->key) != read.result;
+}
+
+void ClientView::addRequests(const Event& event, const Cluster& after) {
+    for (const Request& request : event.requests) {
+        // A crash can come between a commit and its answer.
+        if (const auto known = requests_.find(request.id);
+            known != requests_.end() && request.status == RequestStatus::unknown)
+            known->second.answer.reset();
+        if (request.event != event.record.index || !event.action || request.command->kind == CommandKind::noOp)
+            continue;
+        Traced& traced = requests_[request.id];
+        if (request.status == RequestStatus::waiting && request.command->kind != CommandKind::get) {
+            const Log& log = after.server(request.server).persistent.log;
+            traced = {log.lastIndex(), log.lastTerm()};
+        }
+        traced.isOutOfDate =
+            request.read && request.status == RequestStatus::answered && missesCommittedValue(request, after);
+    }
+}
+
+/// Applying an entry is an event of its own, but takes no time. Nobody would understand why a client still waits in the
+/// picture of its commit. The answer to a read has a step of its own.
+void ClientView::addAnswersOfCommit(Cluster future) {
+    constexpr EventIndex kMostEvents = 64;
+    const EventIndex commit = future.eventCount();
+    while (future.nextEventTime() == future.now() && future.eventCount() < commit + kMostEvents) {
+        Event event;
+        future.step(&event, Extent::withoutChanges);
+        for (const Request& request : event.requests) {
+            const auto traced = requests_.find(request.id);
+            if (traced != requests_.end() && traced->second.index > 0 && request.status == RequestStatus::answered &&
+                !traced->second.answer)
+                std::tie(traced->second.answer, traced->second.committedAfter) = std::pair(request, commit);
+        }
+    }
+}
+
+WriteFate ClientView::fateOf(const Traced& write, const Cluster& cluster) {
+    const Log& committed = cluster.committed();
+    if (write.index == 0 || !story::isPredictable(cluster))
+        return WriteFate::open;
+    if (committed.has(write.index))
+        return committed.termAt(write.index) == write.term ? WriteFate::committed : WriteFate::lost;
+    // No entry can follow one of a later term.
+    const bool isOvertaken = committed.lastIndex() < write.index && committed.lastTerm() > write.term;
+    return isOvertaken ? WriteFate::lost : WriteFate::open;
+}
+
+ClientFacts ClientView::factsOf(const Cluster& cluster, Time time) const {
+    constexpr std::ptrdiff_t kActionsUntilOld = 3;
+    const auto nextAction = std::ranges::lower_bound(actions_, cluster.eventCount());
+    ClientFacts facts;
+    for (const auto& [id, traced] : requests_) {
+        if (id > cluster.requests().size())
+            break;
+        const Request& request = traced.answer && traced.committedAfter <= cluster.eventCount()
+                                     ? *traced.answer
+                                     : cluster.requests()[static_cast<std::size_t>(id - 1)];
+        if (request.status == RequestStatus::answered && request.command->kind == CommandKind::set &&
+            nextAction - std::ranges::upper_bound(actions_, request.endedIn) > kActionsUntilOld)
+            continue;
+        const Time until = request.status == RequestStatus::waiting ? time : request.ended;
+        const WriteFate fate = request.status == RequestStatus::unknown ? fateOf(traced, cluster) : WriteFate::open;
+        facts.requests.push_back({request, until - request.submitted, fate, traced.isOutOfDate});
+    }
+    for (const Span& each : outages_) {
+        if (each.first > cluster.eventCount())
+            break;
+        const bool isOver = each.last <= cluster.eventCount();
+        facts.outage = {each.first, (isOver ? each.end : time) - each.begin, isOver, each.isHandover};
+        if (each.forgottenAfter <= cluster.eventCount())
+            facts.outage.reset();
+    }
+    return facts;
+}
+
+} // namespace raft
