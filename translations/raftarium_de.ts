@@ -31659,14 +31659,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 ist nicht Leader und lehnt %2 ab.</translation>
     </message>
     <message>
-        <source>%2 repairs the log of %1.</source>
-        <translation>%2 repariert das Log von %1.</translation>
-    </message>
-    <message>
-        <source>%2 repairs the logs of %1.</source>
-        <translation>%2 repariert die Logs von %1.</translation>
-    </message>
-    <message>
         <source>Only with an entry of its own term does %1 learn of the earlier commit of %2, which has survived.</source>
         <translation>Erst mit einem Eintrag aus dem eigenen Term erfährt %1 vom früheren Commit von %2, der erhalten geblieben ist.</translation>
     </message>
@@ -32104,10 +32096,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>angewendeter Wert</translation>
     </message>
     <message>
-        <source>The log of %1 is still empty.</source>
-        <translation>Das Log von %1 ist noch leer.</translation>
-    </message>
-    <message>
         <source>The snapshot of %1 counts as a log that ends at index %2, in term %3.</source>
         <translation>Der Snapshot von %1 zählt als Log, das bei Index %2 in Term %3 endet.</translation>
     </message>
@@ -32134,10 +32122,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source> reads</source>
         <translation> Lesezugriffe</translation>
-    </message>
-    <message>
-        <source>a lost command</source>
-        <translation>ein verlorener Befehl</translation>
     </message>
     <message>
         <source>a new election</source>
@@ -32272,10 +32256,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 ist inzwischen nur Learner, glaubt aber noch, eine Stimme zu haben.</translation>
     </message>
     <message>
-        <source>The logs of %1 are still empty.</source>
-        <translation>Die Logs von %1 sind noch leer.</translation>
-    </message>
-    <message>
         <source>new elections</source>
         <translation>neue Wahlen</translation>
     </message>
@@ -32326,6 +32306,133 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 of %2 hold %3, but it is from an earlier term.</source>
         <translation>%1 der %2 haben %3, aber der Eintrag stammt aus einem früheren Term.</translation>
+    </message>
+    <message>
+        <source>a stale read</source>
+        <translation>ein veralteter Lesewert</translation>
+    </message>
+    <message>
+        <source>a lost write</source>
+        <translation>ein verlorener Schreibbefehl</translation>
+    </message>
+    <message>
+        <source>a write that survives without an answer</source>
+        <translation>ein Schreibbefehl, der ohne Antwort überlebt</translation>
+    </message>
+    <message>
+        <source>a stalled write</source>
+        <translation>ein stockender Schreibbefehl</translation>
+    </message>
+    <message>
+        <source>%1 is not a member, and now disturbs no election.</source>
+        <translation>%1 ist kein Mitglied und stört nun keine Wahl mehr.</translation>
+    </message>
+    <message>
+        <source>refused: ask %1</source>
+        <extracomment>A server&apos;s answer to a client</extracomment>
+        <translation>abgelehnt: frag %1</translation>
+    </message>
+    <message>
+        <source>outdated answer: no value</source>
+        <translation>veraltete Antwort: kein Wert</translation>
+    </message>
+    <message>
+        <source>answer: no value</source>
+        <translation>Antwort: kein Wert</translation>
+    </message>
+    <message>
+        <source>outdated answer: %1</source>
+        <translation>veraltete Antwort: %1</translation>
+    </message>
+    <message>
+        <source>answer: %1, at once</source>
+        <translation>Antwort: %1, sofort</translation>
+    </message>
+    <message>
+        <source>answer: %1, after %2 ms</source>
+        <translation>Antwort: %1, nach %2 ms</translation>
+    </message>
+    <message>
+        <source>answer: no match</source>
+        <translation>Antwort: passt nicht</translation>
+    </message>
+    <message>
+        <source>OK at once</source>
+        <translation>sofort OK</translation>
+    </message>
+    <message>
+        <source>OK after %1 ms</source>
+        <translation>OK nach %1 ms</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>wartet</translation>
+    </message>
+    <message>
+        <source>waiting for %1 ms</source>
+        <translation>wartet seit %1 ms</translation>
+    </message>
+    <message>
+        <source>no answer, yet committed</source>
+        <translation>keine Antwort, aber committet</translation>
+    </message>
+    <message>
+        <source>no answer, and lost</source>
+        <translation>keine Antwort, verloren</translation>
+    </message>
+    <message>
+        <source> writes</source>
+        <extracomment>After a number above 1</extracomment>
+        <translation> Schreibbefehle</translation>
+    </message>
+    <message>
+        <source>each OK within %1 ms</source>
+        <translation>alle OK in höchstens %1 ms</translation>
+    </message>
+    <message>
+        <source>client to %1: %2</source>
+        <extracomment>%1 is a server, and %2 what a client has sent to it</extracomment>
+        <translation>Client an %1: %2</translation>
+    </message>
+    <message>
+        <source>handover</source>
+        <translation>Übergabe</translation>
+    </message>
+    <message>
+        <source>writes paused for %1 ms</source>
+        <translation>Schreiben ruhte %1 ms</translation>
+    </message>
+    <message>
+        <source>writes are paused</source>
+        <translation>Schreiben ruht</translation>
+    </message>
+    <message>
+        <source>writes work again</source>
+        <translation>Schreiben geht wieder</translation>
+    </message>
+    <message>
+        <source>after %1 ms of outage</source>
+        <translation>nach %1 ms Ausfall</translation>
+    </message>
+    <message>
+        <source>writes are stalled</source>
+        <translation>Schreiben stockt</translation>
+    </message>
+    <message>
+        <source>an outage begins</source>
+        <translation>ein Ausfall beginnt</translation>
+    </message>
+    <message>
+        <source>%1 ms of outage so far</source>
+        <translation>bisher %1 ms Ausfall</translation>
+    </message>
+    <message>
+        <source>%2 sends %1 what it lacks.</source>
+        <translation>%2 schickt %1, was dort fehlt.</translation>
+    </message>
+    <message>
+        <source>%2 sends %1 what they lack.</source>
+        <translation>%2 schickt %1, was ihnen fehlt.</translation>
     </message>
 </context>
 </TS>

@@ -31627,14 +31627,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 不是领导者，所以拒绝了 %2。</translation>
     </message>
     <message>
-        <source>%2 repairs the log of %1.</source>
-        <translation>%2 修复 %1 的日志。</translation>
-    </message>
-    <message>
-        <source>%2 repairs the logs of %1.</source>
-        <translation>%2 修复 %1 的日志。</translation>
-    </message>
-    <message>
         <source>Only with an entry of its own term does %1 learn of the earlier commit of %2, which has survived.</source>
         <translation>有了自己任期的条目，%1 才得知 %2 早已提交，而且保留了下来。</translation>
     </message>
@@ -32072,10 +32064,6 @@ Click to go to the event that wrote it.</source>
         <translation>已应用的值</translation>
     </message>
     <message>
-        <source>The log of %1 is still empty.</source>
-        <translation>%1 的日志仍然为空。</translation>
-    </message>
-    <message>
         <source>The snapshot of %1 counts as a log that ends at index %2, in term %3.</source>
         <translation>%1 的快照算作结束于索引 %2、任期 %3 的日志。</translation>
     </message>
@@ -32102,10 +32090,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source> reads</source>
         <translation> 次读取</translation>
-    </message>
-    <message>
-        <source>a lost command</source>
-        <translation>一条丢失的命令</translation>
     </message>
     <message>
         <source>a new election</source>
@@ -32240,10 +32224,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 现在只是学习者，但仍以为自己有投票权。</translation>
     </message>
     <message>
-        <source>The logs of %1 are still empty.</source>
-        <translation>%1 的日志都还是空的。</translation>
-    </message>
-    <message>
         <source>new elections</source>
         <translation>多次新的选举</translation>
     </message>
@@ -32294,6 +32274,133 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 of %2 hold %3, but it is from an earlier term.</source>
         <translation>%2中有 %1 个持有 %3，但它来自更早的任期。</translation>
+    </message>
+    <message>
+        <source>a stale read</source>
+        <translation>一次过时的读取</translation>
+    </message>
+    <message>
+        <source>a lost write</source>
+        <translation>一次丢失的写入</translation>
+    </message>
+    <message>
+        <source>a write that survives without an answer</source>
+        <translation>一次没有答复却得以保留的写入</translation>
+    </message>
+    <message>
+        <source>a stalled write</source>
+        <translation>一次受阻的写入</translation>
+    </message>
+    <message>
+        <source>%1 is not a member, and now disturbs no election.</source>
+        <translation>%1 不是成员，现在也不再干扰选举。</translation>
+    </message>
+    <message>
+        <source>refused: ask %1</source>
+        <extracomment>A server&apos;s answer to a client</extracomment>
+        <translation>被拒绝：请找 %1</translation>
+    </message>
+    <message>
+        <source>outdated answer: no value</source>
+        <translation>过时的答复：没有值</translation>
+    </message>
+    <message>
+        <source>answer: no value</source>
+        <translation>答复：没有值</translation>
+    </message>
+    <message>
+        <source>outdated answer: %1</source>
+        <translation>过时的答复：%1</translation>
+    </message>
+    <message>
+        <source>answer: %1, at once</source>
+        <translation>答复：%1，立即返回</translation>
+    </message>
+    <message>
+        <source>answer: %1, after %2 ms</source>
+        <translation>答复：%1，用时 %2 ms</translation>
+    </message>
+    <message>
+        <source>answer: no match</source>
+        <translation>答复：不匹配</translation>
+    </message>
+    <message>
+        <source>OK at once</source>
+        <translation>立即成功</translation>
+    </message>
+    <message>
+        <source>OK after %1 ms</source>
+        <translation>%1 ms 后成功</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>waiting for %1 ms</source>
+        <translation>已等待 %1 ms</translation>
+    </message>
+    <message>
+        <source>no answer, yet committed</source>
+        <translation>没有答复，但已提交</translation>
+    </message>
+    <message>
+        <source>no answer, and lost</source>
+        <translation>没有答复，且已丢失</translation>
+    </message>
+    <message>
+        <source> writes</source>
+        <extracomment>After a number above 1</extracomment>
+        <translation> 次写入</translation>
+    </message>
+    <message>
+        <source>each OK within %1 ms</source>
+        <translation>均在 %1 ms 内成功</translation>
+    </message>
+    <message>
+        <source>client to %1: %2</source>
+        <extracomment>%1 is a server, and %2 what a client has sent to it</extracomment>
+        <translation>客户端发给 %1：%2</translation>
+    </message>
+    <message>
+        <source>handover</source>
+        <translation>交接</translation>
+    </message>
+    <message>
+        <source>writes paused for %1 ms</source>
+        <translation>写入暂停了 %1 ms</translation>
+    </message>
+    <message>
+        <source>writes are paused</source>
+        <translation>写入已暂停</translation>
+    </message>
+    <message>
+        <source>writes work again</source>
+        <translation>写入已恢复</translation>
+    </message>
+    <message>
+        <source>after %1 ms of outage</source>
+        <translation>此前中断了 %1 ms</translation>
+    </message>
+    <message>
+        <source>writes are stalled</source>
+        <translation>写入受阻</translation>
+    </message>
+    <message>
+        <source>an outage begins</source>
+        <translation>服务开始中断</translation>
+    </message>
+    <message>
+        <source>%1 ms of outage so far</source>
+        <translation>已中断 %1 ms</translation>
+    </message>
+    <message>
+        <source>%2 sends %1 what it lacks.</source>
+        <translation>%2 把 %1 缺少的内容发给它。</translation>
+    </message>
+    <message>
+        <source>%2 sends %1 what they lack.</source>
+        <translation>%2 把 %1 缺少的内容发给它们。</translation>
     </message>
 </context>
 </TS>

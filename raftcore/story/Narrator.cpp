@@ -455,8 +455,12 @@ void Narrator::observeAction(const Telling& telling) {
          (telling.cluster.leader() == 0 && members_.isRemoved(stop->server)))) {
         if (step->text.source == kCrashes)
             step->text.source = kIsShutDown;
-        addSentences(step->text, {QT_TRANSLATE_NOOP("text", "%1 is not a member, so the cluster does not miss it."),
-                                  {telling.cluster.nameOf(stop->server)}});
+        // Without a leader, the first would sound as if all were well.
+        addSentences(step->text,
+                     {telling.cluster.leader() != 0
+                          ? QT_TRANSLATE_NOOP("text", "%1 is not a member, so the cluster does not miss it.")
+                          : QT_TRANSLATE_NOOP("text", "%1 is not a member, and now disturbs no election."),
+                      {telling.cluster.nameOf(stop->server)}});
     } else if (changesLinks && (now != prospect_ || isHarmless) && now != Prospect::unknown) {
         addProspect(telling, *step, now, isFault, isHarmless);
     } else if (changesLinks && !step->isMinor && step->text.source != kLosesDisk) {

@@ -92,7 +92,11 @@ bool ExportSource::suitsRows() const {
     constexpr int kMostDeletions = 8;
     const raft::BranchHistory& history = timeline_.history();
     const raft::Cluster end = history.stateAfter(to_);
-    if (!end.clients().empty() || end.hosts().size() > kMostRows || widthOfLogs(end) > kLongestRow)
+    // Long commands are no reason: rows shorten them, and the ring would leave them out.
+    const auto isTooLong = [](const raft::Host& host) {
+        return host.server.state().persistent.log.lastIndex() > kLongestRow;
+    };
+    if (!end.clients().empty() || end.hosts().size() > kMostRows || std::ranges::any_of(end.hosts(), isTooLong))
         return false;
     // In a ring of more than three, the values would touch each other.
     if (isAboutNextIndex_ || (isAboutValues() && end.hosts().size() > 3))
@@ -462,7 +466,7 @@ scene::SheetLook ExportSource::videoLook(const scene::VideoScript& video, const 
     for (const scene::ScriptEnding& ending : video.endings)
         all.addStretch(ending.branch, ending.from, ending.to);
     for (const scene::SheetText& text : video.texts)
-        all.addText(text.onSlide());
+        all.addText(slideTextOf(text));
     scene::SlideNeeds needs = video.needs.value_or(all.needs());
     needs.hasTitle = !heading().empty();
     scene::SheetLook plain = look(pixels, usual);
@@ -473,12 +477,28 @@ scene::SheetLook ExportSource::videoLook(const scene::VideoScript& video, const 
                : plain;
 }
 
+scene::SlideText ExportSource::slideTextOf(const scene::SheetText& text) const {
+    // An author's full stop may belong to an abbreviation.
+    const auto isInText = [&text](const ExportedStep& each) { return text.main.contains(each.text); };
+    if (!showsStory() || text.main == title() || std::ranges::any_of(ownCaptions_, isInText))
+        return text.onSlide();
+    static const QRegularExpression kBetweenSentences(QStringLiteral("(?<=[.]) (?![^“„]*”)|(?<=。) ?"));
+    using Style = scene::SlideParagraph::Style;
+    scene::SlideText paragraphs{{raft::literalText(text.before), Style::quiet}};
+    for (const QString& sentence : QString::fromStdString(text.main).split(kBetweenSentences, Qt::SkipEmptyParts))
+        paragraphs.push_back({raft::literalText(sentence.toStdString()), Style::strong, paragraphs.size() > 1});
+    paragraphs.push_back({raft::literalText(text.below)});
+    return paragraphs;
+}
+
 scene::Sheet ExportSource::slide(const raft::Moment& moment, const scene::SheetLook& look, const std::string& title,
                                  scene::SlideText text) {
     go(moment);
     scene::SheetWords words{title, {}, {}, {}};
     words.slide = std::move(text);
-    return maker_.sheet(look, words, stillState(moment));
+    scene::SheetState state = stillState(moment);
+    state.clients = clientFacts();
+    return maker_.sheet(look, words, state);
 }
 
 scene::Sheet ExportSource::movingSlide(raft::BranchId branch, const scene::VideoScript& clip, std::size_t frame,
@@ -489,7 +509,18 @@ scene::Sheet ExportSource::movingSlide(raft::BranchId branch, const scene::Video
     return maker_.sheet(look, words,
                         {.isPlaying = true,
                          .hidden = clip.hidden.empty() ? nullptr : &clip.hidden,
-                         .towardsLoss = clip.frames[frame].towardsLoss});
+                         .towardsLoss = clip.frames[frame].towardsLoss,
+                         .clients = clientFacts()});
+}
+
+std::optional<raft::ClientFacts> ExportSource::clientFacts() {
+    if (!showsStory() || settings_.parts)
+        return std::nullopt;
+    const raft::BranchId branch = timeline_.branch();
+    const raft::EventIndex to = branch == branch_ ? to_ : timeline_.history().known();
+    const raft::ClientView& view =
+        clientViews_.try_emplace(branch, timeline_, branch, branch == branch_ ? from_ : 0, to).first->second;
+    return view.empty() ? std::nullopt : std::optional(view.factsOf(timeline_.present(), timeline_.moment().time));
 }
 
 void ExportSource::goToFrame(raft::BranchId branch, const scene::VideoFrame& frame) {
@@ -639,6 +670,7 @@ scene::Sheet ExportSource::frame(const scene::VideoScript& video, std::size_t nu
     state.isSettled = shown.isSettled;
     state.towardsLoss = shown.towardsLoss;
     state.key = &video.samples;
+    state.clients = clientFacts();
     // Messages that stop in mid-air would seem to belong to the outcome.
     const ExportedStep* last = video.steps.empty() ? nullptr : stepAt(moment(video.steps.back().events));
     state.hidesMessages =
@@ -655,6 +687,8 @@ scene::Sheet ExportSource::frame(const scene::VideoScript& video, std::size_t nu
         const bool isSameMoment = next != video.frames.end() && next->text > 0 && next->events == shown.events;
         words.text = isSameMoment ? video.texts[next->text - 1] : scene::SheetText{words.text->below};
     }
+    if (look.slide && words.text && showsStory())
+        words.slide = slideTextOf(*words.text);
     return maker_.sheet(own, words, state);
 }
 

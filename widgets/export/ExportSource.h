@@ -106,6 +106,8 @@ public:
     [[nodiscard]] scene::SheetLook videoLook(const scene::VideoScript& video, const QSize& pixels,
                                              const scene::Parts& usual) const;
     [[nodiscard]] scene::SlideSurvey survey() const;
+    /// A text as it stands on a slide or in a video. Each of the program's own sentences gets a paragraph.
+    [[nodiscard]] scene::SlideText slideTextOf(const scene::SheetText& text) const;
     /// A slide of a moment; the look is that of a slide.
     [[nodiscard]] scene::Sheet slide(const raft::Moment& moment, const scene::SheetLook& look, const std::string& title,
                                      scene::SlideText text);
@@ -128,6 +130,10 @@ public:
     [[nodiscard]] scene::Sheet playingSheet(const scene::SheetLook& look, double speed);
     [[nodiscard]] scene::Sheet frame(const scene::VideoScript& video, std::size_t number, const scene::SheetLook& look);
 
+    /// What the clients have seen up to the present moment. None if the export does not show them, or if there is
+    /// nothing to show at any moment.
+    [[nodiscard]] std::optional<raft::ClientFacts> clientFacts();
+
     /// The moment that a frame shows.
     [[nodiscard]] raft::Moment momentOf(const scene::VideoScript& video, std::size_t number) const;
 
@@ -145,6 +151,10 @@ private:
     void goOnToOutcome();
     /// False if only an author's captions are shown.
     [[nodiscard]] bool tellsOwnStory() const { return mixesStory() || ownCaptions_.empty(); }
+    /// The same, and false for an export that has no steps. A lecture has been laid out by its author, too.
+    [[nodiscard]] bool showsStory() const {
+        return settings_.endsOnOutcome && settings_.followsTicks && tellsOwnStory();
+    }
     [[nodiscard]] bool isAboutValues() const;
     /// Whether a log of the exported span is too long for the ring, while rows have room for it.
     [[nodiscard]] bool suitsRows() const;
@@ -175,6 +185,7 @@ private:
     bool isAboutApplyingAgain_ = false;
     ExportedSteps ownCaptions_;
     ExportedSteps steps_;
+    std::map<raft::BranchId, raft::ClientView> clientViews_;
     /// What the pictures of a series need, once the first has been made.
     std::optional<scene::StageRoom> seriesRoom_;
 };

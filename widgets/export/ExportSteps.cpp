@@ -179,7 +179,13 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
         parts.shortest.clear();
     // The outcome stays longest, and whole.
     if (step.event == proposed.back().event) {
-        parts.shortest = parts.brief = wordsOf(raft::briefTextOf(told), step, history);
+        raft::Text text = raft::briefTextOf(told);
+        parts.brief = wordsOf(text, step, history);
+        // The client's box says so too, and an election that is cut out would cost more.
+        std::erase_if(text.next, [](const raft::Text& each) {
+            return each.source == raft::story::kUnansweredIsKept || each.source == raft::story::kUnansweredAreKept;
+        });
+        parts.shortest = wordsOf(text, step, history);
         parts.keeping = raft::Keeping::longest;
     }
     return parts;

@@ -5,6 +5,7 @@
 #include "widgets/export/ExportSteps.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/scene/logs/EntryCell.h"
+#include "widgets/scene/panels/ClientNotes.h"
 #include "widgets/scene/panels/Legend.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/sheet/Figure.h"
@@ -89,8 +90,8 @@ struct PanelShape {
     raft::Index logs = 0;
     double row = 0;
 };
-/// In a low row, a command stands beside its term instead of below it. The last shape has most room.
-static constexpr std::array kPanelShapes{PanelShape{0, 54}, PanelShape{kWideLog, 46}, PanelShape{kWideLog, 54}};
+/// In a low row, a command stands beside its term instead of below it. The last shape has most room for commands.
+static constexpr std::array kPanelShapes{PanelShape{0, 50}, PanelShape{kWideLog, 41}, PanelShape{kWideLog, 48}};
 
 /// Makes the look of the whole figure that of one panel, and returns the number of columns.
 static std::size_t arrangePanels(scene::SheetLook& look, ExportSource& source, const ExportSettings& settings,
@@ -116,8 +117,9 @@ static std::size_t arrangePanels(scene::SheetLook& look, ExportSource& source, c
         look.options.rowOrder = source.sidesTogether();
     // The values beside the logs take as much room as three entries.
     longest += look.options.showKeys && look.options.hasRows() ? 3 : 0;
-    std::size_t columns =
-        divideIntoPanels(look, settings, steps.size(), shape.row * static_cast<double>(servers), longest);
+    constexpr double kBelowLastRow = 0.17;
+    std::size_t columns = divideIntoPanels(look, settings, steps.size(),
+                                           shape.row * (static_cast<double>(servers) + kBelowLastRow), longest);
     // Four panels are two and two, not three and one.
     const std::size_t rows = (steps.size() + columns - 1) / columns;
     columns = (steps.size() + rows - 1) / rows;
@@ -262,7 +264,25 @@ static double drawNote(scene::Sketch& sketch, const raft::Text& note, const scen
     const std::string text = pictureWords().say(note);
     const auto lines = scene::wrapped(pictureMeasure(), text, kFont, place.width, text.size());
     return sketch.lines({place.x, place.y}, lines, kFont, sketch.theme().ink, 1.3 * kFont.size, kFont.size) +
-           kFont.size;
+           kFont.size / 2;
+}
+
+/// Draws what has changed for the clients since they were in the state `before`, and updates that. Returns where it
+/// ends.
+static double drawClientNews(scene::Sketch& sketch, ExportSource& source, raft::ClientFacts& before, bool isLast,
+                             const scene::Rect& column) {
+    constexpr std::size_t kMostNotes = 3;
+    const raft::ClientFacts now = source.clientFacts().value_or(raft::ClientFacts());
+    raft::ClientFacts news = scene::newsSince(std::exchange(before, now), now);
+    if (isLast && now.outage && !now.outage->isOver)
+        news.outage = now.outage;
+    // A handover needs one note, and the picture has a box for a read or a refusal.
+    else if (news.outage && news.outage->isHandover && !news.outage->isOver)
+        news.outage.reset();
+    if (const raft::Request* boxed = scene::requestToShow(source.maker().frame()))
+        std::erase_if(news.requests, [boxed](const raft::SeenRequest& each) { return each.request.id == boxed->id; });
+    const scene::ClientNotes notes = scene::clientNotes(news, source.timeline().present(), kMostNotes, pictureWords());
+    return notes.empty() ? column.y : scene::drawClientList(sketch, notes, column.moved({0, kPanelGap / 2}));
 }
 
 raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
@@ -286,6 +306,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     std::vector<scene::HitShape> places;
     std::map<std::string, std::set<std::string>> shortCommands;
     ExplainedEntries configurations;
+    raft::ClientFacts clients;
     scene::Point corner;
     double bottom = 0;
     double height = 0;
@@ -303,11 +324,13 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         for (const scene::PlacedPicture& part : panel.parts)
             sketch.picture(part.picture, corner + scene::Point{part.place.x, part.place.y});
         const std::string text = (isLettered ? "" : std::string{'(', static_cast<char>('a' + i), ')', ' '}) + each.text;
-        const scene::Font font{kCaptionSize, scene::Weight::semiBold};
+        const scene::Font font{kCaptionSize, scene::Weight::medium};
         const auto lines = scene::wrapped(pictureMeasure(), text, font, look.size.width - 2 * kPanelGap, text.size());
-        const double y = sketch.lines({corner.x + kPanelGap, corner.y + height}, lines, font, look.theme.ink,
-                                      1.3 * font.size, font.size);
-        bottom = std::max(bottom, y + 2 * kPanelGap);
+        double y = sketch.lines({corner.x + kPanelGap, corner.y + height}, lines, font, look.theme.ink, 1.3 * font.size,
+                                font.size);
+        y = drawClientNews(sketch, source, clients, i + 1 == moments->size(),
+                           {corner.x + kPanelGap, y, look.size.width - 2 * kPanelGap, 0});
+        bottom = std::max(bottom, y + 1.5 * kPanelGap);
         places.push_back(
             {scene::Rect{corner.x, corner.y, look.size.width, y + kPanelGap - corner.y}, 0, scene::captionId(i)});
     }

@@ -107,7 +107,7 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
     for (const ExportedStep& step : *moments) {
         const raft::Moment& moment = step.moment;
         const std::string& text = step.text;
-        const scene::SlideText caption = scene::captionText(text == source.heading() ? "" : text);
+        const scene::SlideText caption = source.slideTextOf({text == source.heading() ? "" : text});
         const raft::Bookmark* bookmark = source.timeline().tree().bookmarkAt(moment);
         addStage({.title = source.heading(),
                   .name = text,
@@ -124,7 +124,7 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
         if (step.isOfStory && source.timeline().history(moment.branch).actionAt(moment.events - 1))
             slides_.back().from = moment.events;
         survey.addStretch(moment.branch, slides_.back().from, moment.events);
-        survey.addCaption(text);
+        survey.addText(caption);
     }
     scene::SlideNeeds needs = survey.needs();
     needs.hasTitle = !source.heading().empty();

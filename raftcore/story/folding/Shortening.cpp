@@ -306,6 +306,44 @@ static void relieveLongestText(Steps& shown, const Steps& all, const std::set<Ev
     std::sort(shown.begin(), shown.end(), [](const StoryStep& a, const StoryStep& b) { return a.event < b.event; });
 }
 
+/// The number of sentences in the longest text, with those for the steps that it names.
+static std::size_t longestTextOf(const Steps& shown, const Steps& all) {
+    const std::vector<Steps> named = namedBefore(shown, all);
+    std::size_t longest = 0;
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+        std::size_t sentences = 1 + briefTextOf(shown[i]).next.size();
+        for (const StoryStep& each : named[i])
+            sentences += 1 + shortestTextOf(each).next.size();
+        longest = std::max(longest, named[i].empty() ? 0 : sentences);
+    }
+    return longest;
+}
+
+/// An action of which there is nothing to say, such as a healing, gives its picture to a step that crowds another text.
+static void spendPlainActions(Steps& shown, const Steps& all, const std::set<EventIndex>& kept) {
+    constexpr std::size_t kCrowded = 5;
+    std::size_t least = longestTextOf(shown, all);
+    if (least < kCrowded)
+        return;
+    Steps best = shown;
+    for (const Steps& named : namedBefore(shown, all)) {
+        for (const StoryStep& wanted : named) {
+            for (std::size_t i = 0; i + 1 < shown.size(); ++i) {
+                if (!shown[i].isAction() || !shown[i].text.next.empty() || kept.contains(shown[i].event))
+                    continue;
+                Steps tried = shown;
+                tried[i] = wanted;
+                std::ranges::sort(tried, {}, &StoryStep::event);
+                // Of equally good ones, the latest shows most.
+                if (const std::size_t longest = longestTextOf(tried, all);
+                    longest < least || (longest == least && best != shown))
+                    std::tie(best, least) = std::pair(std::move(tried), longest);
+            }
+        }
+    }
+    shown = std::move(best);
+}
+
 void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {
     const Steps all = steps;
     // With more, a text is about another picture than its own.
@@ -336,6 +374,7 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
         steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(next));
     }
     relieveLongestText(steps, all, kept);
+    spendPlainActions(steps, all, kept);
 }
 
 } // namespace raft

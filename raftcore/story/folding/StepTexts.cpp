@@ -66,9 +66,7 @@ static bool tellsInheritance(const Text& aside) {
 
 Text briefTextOf(const StoryStep& step) {
     Text text = step.text;
-    std::erase_if(text.next, [](const Text& each) {
-        return tellsInheritance(each) || each.source == kUnansweredIsKept || each.source == kUnansweredAreKept;
-    });
+    std::erase_if(text.next, tellsInheritance);
     // That several can crash at once is rather the point than an aside.
     const bool isOfSeveral = text.source == kSeveralCrash;
     std::erase_if(text.next,
@@ -338,7 +336,7 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         return {kCatchesUpInShort, step.text.arguments};
     // Nothing else says what that entry is. Between an action and its commit, that would bury both.
     if (says(step.text, kNeedsBothMajorities) && !(step.isAction() && next.text.source == kChangeCommitted) &&
-        (isAlone || next.text.source != kEndsJoint))
+        (isAlone || (next.text.source != kEndsJoint && next.text.source != kChangeCommitted)))
         return briefTextOf(step);
     Text text = shortestTextOf(step);
     if (text.empty())

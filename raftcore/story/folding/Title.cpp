@@ -150,13 +150,26 @@ static bool tells(const std::vector<StoryStep>& steps, const char* sentence) {
     return std::ranges::any_of(steps, [sentence](const StoryStep& each) { return story::says(each.text, sentence); });
 }
 
+/// What a client has had to put up with. That says more than any list of faults. Empty if there is nothing like it.
+static std::string troubleOfClients(const std::vector<StoryStep>& steps) {
+    const auto isStale = [](const StoryStep& each) { return each.kind == StoryKind::violation; };
+    const auto isStuck = [](const StoryStep& each) {
+        return each.kind == StoryKind::stuck && each.text.source == story::kSent;
+    };
+    if (std::ranges::any_of(steps, isStale))
+        return asWords(QT_TRANSLATE_NOOP("text", "a stale read"));
+    if (std::ranges::count(steps, StoryKind::lost, &StoryStep::kind) > 0)
+        return asWords(QT_TRANSLATE_NOOP("text", "a lost write"));
+    if (tells(steps, story::kUnansweredIsKept) || tells(steps, story::kUnansweredAreKept))
+        return asWords(QT_TRANSLATE_NOOP("text", "a write that survives without an answer"));
+    return std::ranges::any_of(steps, isStuck) ? asWords(QT_TRANSLATE_NOOP("text", "a stalled write")) : "";
+}
+
 /// What has come of the actions, in a few words; empty if nothing stands out.
 static std::string outcomeOf(const std::vector<StoryStep>& steps) {
     const auto count = [&steps](StoryKind kind) {
         return std::count_if(steps.begin(), steps.end(), [kind](const StoryStep& each) { return each.kind == kind; });
     };
-    if (count(StoryKind::lost) > 0)
-        return asWords(QT_TRANSLATE_NOOP("text", "a lost command"));
     // The first leader only sets the scene.
     if (const auto later = count(StoryKind::leader) - 1; later > 0)
         return asWords(later == 1 ? QT_TRANSLATE_NOOP("text", "a new election")
@@ -179,14 +192,24 @@ Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
     if (broken != steps.end() && (broken == steps.begin() || std::prev(broken)->kind != StoryKind::read))
         return {QT_TRANSLATE_NOOP("text", "A run that breaks %1"), {broken->text.arguments.front()}};
     story::nameShutdowns(steps);
-    std::vector<std::string> words = kindsOf(withoutShutdowns(actions, steps));
-    if (words.empty())
+    std::vector<Action> done = withoutShutdowns(actions, steps);
+    // The stale read is named as what has come of the others.
+    if (broken != steps.end())
+        std::erase_if(done, isRead);
+    std::vector<std::string> words = kindsOf(done);
+    const std::string trouble = troubleOfClients(steps);
+    if (words.empty() && broken == steps.end())
         return {};
     if (tells(steps, story::kTransferTimesOut) && !tells(steps, story::kTakesOverLate))
         std::ranges::replace(words, asWords(kHandover), asWords(QT_TRANSLATE_NOOP("text", "a failed handover")));
+    if (constexpr std::size_t kMostBeforeTrouble = 2; !trouble.empty() && words.size() > kMostBeforeTrouble)
+        words = {trouble};
+    else if (!trouble.empty())
+        words.push_back(trouble);
     // "A handover and a new election" would name one thing twice.
-    if (const std::string outcome = outcomeOf(steps);
-        !outcome.empty() && words.size() == 1 && std::none_of(actions.begin(), actions.end(), isOf<action::Transfer>))
+    else if (const std::string outcome = outcomeOf(steps);
+             !outcome.empty() && words.size() == 1 &&
+             std::none_of(actions.begin(), actions.end(), isOf<action::Transfer>))
         words.push_back(outcome);
     //: Before a list such as "a partition and 2 crashes"
     return {QT_TRANSLATE_NOOP("text", "Raft, step by step: %1"), {story::enumerated(words)}};

@@ -113,7 +113,7 @@ TEST_F(FaultScenes, AServerThatEndsAnOutageHasMissedTheOpenCommandToo) {
             R"(, {"at": 839, "do": "restart", "server": 1})",
         78);
     EXPECT_TRUE(has(texts(), "has missed x=1 and x=2")) << raft::listOf(texts(), "\n");
-    EXPECT_EQ(source_->title(), "Raft, step by step: 2 crashes and a lost majority");
+    EXPECT_EQ(source_->title(), "Raft, step by step: 2 crashes and a stalled write");
 }
 
 TEST_F(FaultScenes, TheCommitOfAnUnansweredCommandRecallsThat) {

@@ -195,7 +195,7 @@ TEST_F(LongerScenes, AShortVideoShowsTheRepairAndKeepsAFewWordsOfReasons) {
             return each.message->term == 3 && !raft::story::commandsIn(*each.message).empty();
         });
     };
-    EXPECT_TRUE(textsWhile(isRepair).contains("S4 repairs the logs of S2 and S3."));
+    EXPECT_TRUE(textsWhile(isRepair).contains("S4 sends S2 and S3 what they lack."));
 }
 
 TEST_F(LongerScenes, AHandoverBeforeAPartitionIsOnlyHowTheSceneBegins) {
@@ -375,7 +375,7 @@ TEST_F(LongerScenes, APanelTellsAsPastThatAMajorityWasMissing) {
 
 TEST_F(LongerScenes, AShutdownAfterAHandoverIsNowhereACrash) {
     actShutdownBesidePause();
-    EXPECT_EQ(source_->title(), "Raft, step by step: a pause and a handover");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a pause, a handover and a stalled write");
     EXPECT_FALSE(has(texts(), "crash"));
     EXPECT_FALSE(has(texts(), "sent before it stopped")) << "the catch-up names that entry";
 }

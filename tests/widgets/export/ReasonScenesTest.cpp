@@ -168,11 +168,11 @@ TEST_F(ReasonScenes, TheValuesOfFiveServersAreInRows) {
 
 TEST_F(ReasonScenes, ATitleNamesNoOutcomeThatIsUnticked) {
     act(R"({"at": 300, "do": "partition", "groups": [[3]]}, )" + write(310, "x=1") + ", " + write(900, "x=2"), 130);
-    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a lost command");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a lost write");
     raft::StoryChoice choice;
     choice.setTick(source_->timeline(), stepWith("is lost").moment, false);
     open(raft::withStory(run_, choice));
-    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a new election");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a stalled write");
 }
 
 TEST_F(ReasonScenes, APauseBesideACrashIsSaidToKeepEverything) {

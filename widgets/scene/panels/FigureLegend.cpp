@@ -186,10 +186,10 @@ LegendMarks marksIn(const Picture& picture, const Frame& frame) {
 }
 
 Picture legendOf(const LegendMarks& marks, const Canvas& canvas) {
-    constexpr double kLine = 48;
+    constexpr double kLine = 42;
     constexpr double kEdge = 10;
     constexpr double kBesideSample = 8;
-    constexpr double kBetweenItems = 22;
+    constexpr double kBetweenItems = 16;
     const Font font{13, Weight::regular};
     Sketch sketch(canvas.theme, canvas.measure);
     Samples samples(sketch, canvas.words, 1, true);

@@ -54,6 +54,9 @@ SlideText flowed(const SlideText& text, double width, double size) {
     for (const SlideParagraph& each : text) {
         if (!each.runsOn || joined.empty() || joined.back().text.empty())
             joined.push_back(each);
+        // These are the sentences of one caption.
+        else if (each.style == SlideStyle::strong && joined.back().style == SlideStyle::strong)
+            joined.back().text = raft::sideBySide(joined.back().text, each.text);
         else if (!each.text.empty())
             joined.back() = {marked(joined.back()) + " · " + marked(each)};
     }

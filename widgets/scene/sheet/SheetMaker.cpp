@@ -2,7 +2,9 @@
 #include "widgets/scene/sheet/SheetMaker.h"
 
 #include "raftcore/simulation/Parting.h"
+#include "widgets/scene/frame/TextSizes.h"
 #include "widgets/scene/overtime/SpaceTime.h"
+#include "widgets/scene/panels/ClientNotes.h"
 #include "widgets/scene/panels/Sentence.h"
 #include "widgets/scene/sheet/SheetLogs.h"
 #include "widgets/scene/sheet/SheetParts.h"
@@ -235,7 +237,7 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
         frame_->options.committedRow = size.width >= kRoomForCommitted * scale;
         if (look.options.hasRows() && state_.logsMoved != Point{})
             scrollRows(size);
-        return stage(*frame_, canvas, surroundings_);
+        return look.slide ? stageOfSlide(*look.slide, canvas) : stage(*frame_, canvas, surroundings_);
     case Part::sentence:
         return sentencePicture(look, canvas);
     case Part::captions:
@@ -250,6 +252,34 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
         break;
     }
     return controls({state_.isPlaying, look.options.layout, state_.speed}, scale, canvas);
+}
+
+/// The clients are a part of this picture, so that a deck has them in its clips.
+Picture SheetMaker::stageOfSlide(const SlideLayout& slide, const Canvas& canvas) const {
+    const double fontSize = textSizes(frame_->options, canvas.size.height).least;
+    const double height = state_.clients ? clientRowHeight(fontSize) : 0;
+    const Rect row{0, canvas.size.height - height, canvas.size.width, height};
+    const Canvas above{{row.width, row.y}, canvas.theme, measure_, words_};
+    Picture picture = stage(*frame_, above, surroundings_);
+    picture.size = canvas.size;
+    const bool needsKey = state_.key && slide.text.y > 0 && frame_->options.hasRows() && frame_->options.isOfStory;
+    if (!state_.clients && !needsKey)
+        return picture;
+    Sketch sketch(canvas.theme, measure_);
+    // A text below the stage has no room for the key, so that goes above the lanes.
+    if (needsKey) {
+        const StageLayout places = stageLayout(*frame_, above, surroundings_);
+        const double bottom = places.seats.front().center.y - places.sizes.edge;
+        MessageKey(*state_.key, fontSize, canvas)
+            .draw(sketch, {fontSize / 2, 0, places.rows->labels.x - fontSize, bottom});
+    }
+    if (state_.clients) {
+        // The shade of a partition reaches beyond the stage.
+        sketch.box(row, 0, canvas.theme.stage);
+        drawClientRow(sketch, *state_.clients, frame_->cluster, row, fontSize, words_);
+    }
+    picture.layers.push_back(std::move(sketch).layer(LayerKind::words, false));
+    return picture;
 }
 
 /// Puts it at the foot of a slide's text, if that leaves room.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/story/ClientView.h"
 #include "raftcore/values/Typesetting.h"
 #include "widgets/scene/frame/FrameMaker.h"
 #include "widgets/scene/frame/Narration.h"
@@ -85,6 +86,8 @@ struct SheetState {
     const std::vector<MessageFact>* key = nullptr;
     /// See `MessageFact::towardsLoss`.
     double towardsLoss = 0;
+    /// What a slide says of the clients, below its stage. Without them, the stage has that room.
+    std::optional<raft::ClientFacts> clients{};
 };
 
 /// Reads a run for all parts of a sheet.
@@ -141,6 +144,7 @@ private:
     [[nodiscard]] SheetNeeds needsNow(const SheetLook& look, const Frame& frame) const;
     [[nodiscard]] SheetNeeds greatestNeeds(const SheetLook& look) const;
     [[nodiscard]] Picture picture(Part part, const SheetLook& look, Size size);
+    [[nodiscard]] Picture stageOfSlide(const SlideLayout& slide, const Canvas& canvas) const;
     [[nodiscard]] Picture sentencePicture(const SheetLook& look, const Canvas& canvas);
     [[nodiscard]] MentionedCommands mentionedCommands(const SheetLook& look);
     [[nodiscard]] std::size_t chosenRow() const;

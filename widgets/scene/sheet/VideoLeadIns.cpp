@@ -13,7 +13,6 @@ namespace scene {
 
 /// How many events before a step are searched for a repair.
 static constexpr raft::EventIndex kFarthest = 100;
-static constexpr const char* kEntriesFollow = QT_TRANSLATE_NOOP("text", "The entries follow.");
 
 std::optional<raft::EventIndex> firstMarked(const raft::BranchHistory& history, raft::EventIndex from,
                                             raft::EventIndex end, std::uint16_t mark) {
@@ -46,8 +45,10 @@ static void addCatchingUp(const raft::Timeline& timeline, raft::EventIndex from,
         const raft::Text text(QT_TRANSLATE_NOOP("text", "%1 gets the missing entries in order."),
                               {cursor.cluster().nameOf(follower)});
         // Without its messages, the entries would come from nowhere.
-        return texts.push_back(
-            {.events = event + 1, .text = words.say(text), .isAside = true, .brief = words.say(kEntriesFollow)});
+        return texts.push_back({.events = event + 1,
+                                .text = words.say(text),
+                                .isAside = true,
+                                .brief = words.say(QT_TRANSLATE_NOOP("text", "The entries follow."))});
     }
 }
 
@@ -78,18 +79,11 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         refusing.size(), QT_TRANSLATE_NOOP("text", "The log of %1 does not match, so %2 tries an earlier index."),
         QT_TRANSLATE_NOOP("text", "The logs of %1 do not match the leader's, so %2 tries an earlier index."),
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
-    // Without the repair, a heartbeat would seem to bring or replace entries. An empty log is not broken.
-    const raft::Cluster then = timeline.history().stateAfter(*first);
-    bool isEmpty = true;
-    for (const raft::ServerId id : refusing)
-        isEmpty = isEmpty && then.findHost(id) && then.server(id).persistent.log.lastIndex() == 0;
+    // Without the repair, a heartbeat would seem to bring or replace entries. These words hold from its first refusal
+    // to its last entry.
     const std::string brief =
-        words.say(raft::story::counted(refusing.size(),
-                                       isEmpty ? QT_TRANSLATE_NOOP("text", "The log of %1 is still empty.")
-                                               : QT_TRANSLATE_NOOP("text", "%2 repairs the log of %1."),
-                                       isEmpty ? QT_TRANSLATE_NOOP("text", "The logs of %1 are still empty.")
-                                               : QT_TRANSLATE_NOOP("text", "%2 repairs the logs of %1."),
-                                       text.arguments));
+        words.say(raft::story::counted(refusing.size(), QT_TRANSLATE_NOOP("text", "%2 sends %1 what it lacks."),
+                                       QT_TRANSLATE_NOOP("text", "%2 sends %1 what they lack."), text.arguments));
     // A step that speaks of refusals has to show them.
     if (const raft::Event end = cursor.event(timeline.branch(), last);
         end.reason(raft::Reason::nextSteppedBack) || end.reason(raft::Reason::nextSkippedBack))
@@ -101,7 +95,7 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
             {.events = *match + 1,
              .text = words.say(QT_TRANSLATE_NOOP("text", "Now there is a match, and the missing entries follow.")),
              .isAside = true,
-             .brief = isEmpty ? words.say(kEntriesFollow) : brief});
+             .brief = brief});
 }
 
 namespace {

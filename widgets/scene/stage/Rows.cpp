@@ -101,6 +101,8 @@ private:
         if (!answers_.servers.empty())
             write(canvas_.words.say(QT_TRANSLATE_NOOP("text", "Who could win?")), {rows_.notes.x + 6, middle},
                   rows_.notes.right(), bold_, theme_.accent);
+        else if (frame_.options.showKeys && frame_.options.isOfStory && frame_.options.presentation)
+            drawValuesHead(middle);
         const raft::Index committed = std::min(logs_.committed->lastIndex(), geometry_.columns);
         for (raft::Index index = firstIndex(); index <= (logs_.isBoard() ? lastIndex() : committed); ++index) {
             Rect place = geometry_.cellAt(index, geometry_.committedY - 2.3 * plain_.size);
@@ -113,6 +115,13 @@ private:
             drawNothingCommitted();
         if (frame_.isStepping)
             drawKey();
+    }
+
+    /// A slide has no legend that would explain the servers' values.
+    void drawValuesHead(double middle) {
+        const std::string text = canvas_.words.say(QT_TRANSLATE_NOOP("text", "applied value"));
+        if (fits(text, plain_, canvas_.size.width - rows_.notes.x))
+            words_.centeredText({rows_.notes.x, middle}, text, plain_, theme_.soft, Anchor::left);
     }
 
     /// Whether the run has started with logs from a table. Their entries may have been committed before.
@@ -397,7 +406,7 @@ private:
             const RequestBox box(request, frame_.cluster, plain_.size, form, canvas_);
             const Size size = box.size();
             Rect place{edge - gap / 2 - size.width, disc.y - size.height / 2, size.width, size.height};
-            if (place.x >= 0 && facts_.hasArrows && busyLinks(facts_).empty())
+            if (place.x >= 0 && (facts_.hasArrows || frame_.options.isOfStory) && busyLinks(facts_).empty())
                 return box.draw(top_, place, {edge, disc.y});
             place.x = behind + gap / 2;
             if (place.right() <= canvas_.size.width)

@@ -409,6 +409,7 @@ private:
         const Font font{std::max(layout_.sizes.texts.least, layout_.sizes.glyph * 0.42), Weight::bold};
         const std::string text = "×" + std::to_string(drawn.count);
         const Size size{sketch.measure().width(text, font), font.size};
+        std::optional<Point> crowded;
         for (const Point corner : {Point{1, -1}, Point{-1, -1}, Point{1, 1}, Point{-1, 1}}) {
             const Point center = drawn.pose.center + Point{corner.x * (layout_.sizes.glyph * 0.5 + size.width / 2 + 1),
                                                            corner.y * layout_.sizes.glyph * 0.3};
@@ -417,9 +418,16 @@ private:
                                 std::none_of(layout_.seats.begin(), layout_.seats.end(), [&](const Seat& seat) {
                                     return distance(place.nearest(seat.center), seat.center) < layout_.edgeOf(seat);
                                 });
-            if (isFree)
+            // Beside another message, it would be taken for that one's count.
+            const bool isAlone = std::ranges::none_of(drawn_, [&](const DrawnMessage& other) {
+                return &other != &drawn && distance(place.nearest(other.pose.center), other.pose.center) < other.reach;
+            });
+            if (isFree && isAlone)
                 return sketch.centeredText(center, text, font, canvas_.theme.ink);
+            crowded = isFree && !crowded ? center : crowded;
         }
+        if (crowded)
+            sketch.centeredText(*crowded, text, font, canvas_.theme.ink);
     }
 
     void drawLoss(Sketch& sketch, const LossFact& loss) const {

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/Sizes.h"
+#include "tests/support/runs/RandomScene.h"
+#include "tests/support/scene/PictureChecks.h"
+#include "tests/widgets/export/ActedScenes.h"
+#include "widgets/export/Slideshow.h"
+
+// What exports show of the clients: their waiting, their answers, and outages.
+
+namespace raftarium {
+
+class ClientScenes : public ActedScenes {
+protected:
+    ClientScenes() { settings_.endsOnOutcome = true; }
+
+    void actLostMajority() {
+        act(write(350, "cart=3") +
+                R"(, {"at": 500, "do": "stop", "server": 1}, {"at": 600, "do": "stop", "server": 2}, )" +
+                write(700, "cart=4") + R"(, {"at": 1100, "do": "restart", "server": 2})",
+            117);
+    }
+    static Texts notesOn(const scene::Sheet& sheet) {
+        Texts notes;
+        for (const scene::Primitive* each :
+             scene::textsOf(sheet.find(scene::Part::stage)->picture, [](scene::LayerKind) { return true; })) {
+            if (each->id.subject == scene::Subject::operation)
+                notes.push_back(std::get<scene::Text>(each->shape).text);
+        }
+        return notes;
+    }
+    std::vector<scene::Sheet> slides() {
+        Slideshow show(settings_, {1280, 720});
+        EXPECT_TRUE(show.add(run_, true, always));
+        std::vector<scene::Sheet> all;
+        for (std::size_t i = 0; i < show.slides().size(); ++i)
+            all.push_back(show.still(i).sheet);
+        return all;
+    }
+};
+
+TEST_F(ClientScenes, TheLastSlideHasTheLatestAnswerAndTheOutage) {
+    actLostMajority();
+    EXPECT_EQ(notesOn(slides().back()),
+              (Texts{"client to S3: cart=4", "OK after 455 ms", "writes work again", "after 555 ms of outage"}));
+}
+
+TEST_F(ClientScenes, AGifCountsHowLongAClientWaits) {
+    actLostMajority();
+    const scene::VideoScript video = gif();
+    const scene::SheetLook look = source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
+    std::set<std::string> waits;
+    for (std::size_t frame = 0; frame < video.frames.size(); frame += 6) {
+        for (const std::string& note : notesOn(source_->frame(video, frame, look))) {
+            if (note.starts_with("waiting for"))
+                waits.insert(note);
+        }
+    }
+    EXPECT_TRUE(waits.contains("waiting for 400 ms")) << raft::listOf(waits);
+    EXPECT_GT(waits.size(), 3U);
+}
+
+TEST_F(ClientScenes, AFigureTellsEachAnswerAndOutageOnce) {
+    actLostMajority();
+    const Texts words = wordsOfFigure();
+    for (const char* each : {"OK after 22 ms", "OK after 455 ms", "an outage begins", "after 555 ms of outage"})
+        EXPECT_EQ(std::ranges::count(words, each), 1) << each;
+}
+
+TEST_F(ClientScenes, AWriteWithoutAnAnswerIsShownWithItsFate) {
+    act(write(500, "x=2") + R"(, {"at": 512, "do": "stop", "server": 3}, )" + write(1'000, "x=3"), 90);
+    EXPECT_TRUE(has(notesOn(slides().back()), "no answer, yet committed"));
+}
+
+TEST_F(ClientScenes, ManyWritesShareANoteRatherThanVanish) {
+    std::string writes = write(300, "first=0");
+    for (int i = 1; i < 8; ++i)
+        writes += ", " + write(300, "key=" + std::to_string(i));
+    act(writes, 150);
+    const Texts notes = notesOn(slides().back());
+    EXPECT_TRUE(notes.at(0).ends_with(" writes")) << raft::listOf(notes);
+    EXPECT_TRUE(has(notes, "client to S3: key=7"));
+}
+
+TEST_F(ClientScenes, ARunWithItsOwnCaptionsKeepsItsWholeStage) {
+    act(write(350, "x=1") + R"(, {"when": {"applied": 1, "server": 3}, "do": "bookmark", "caption": "Done"})", 40);
+    EXPECT_EQ(notesOn(slides().back()), Texts());
+}
+
+TEST_F(ClientScenes, TheSlidesOfRandomScenesAreLegible) {
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(100); ++seed) {
+        open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
+        for (const scene::Sheet& slide : slides()) {
+            const scene::Picture& stage = slide.find(scene::Part::stage)->picture;
+            EXPECT_EQ(scene::joined(scene::whatOverlaps(stage)) + scene::joined(scene::whatLeaves(stage)), "")
+                << "seed " << seed;
+            EXPECT_FALSE(has(notesOn(slide), "…")) << "seed " << seed;
+        }
+    }
+}
+
+TEST_F(ClientScenes, EachOfTheProgramsSentencesGetsAParagraph) {
+    const auto paragraphsOf = [this](const std::string& text) {
+        return std::ranges::count(source_->slideTextOf({text}), scene::SlideParagraph::Style::strong,
+                                  &scene::SlideParagraph::style);
+    };
+    act(R"({"at": 300, "do": "bookmark", "caption": "See Fig. 8 of the paper."})", 40);
+    run_.story.besideCaptions = true;
+    EXPECT_EQ(paragraphsOf("S1 crashes. x is “a. b”. Nobody leads."), 3);
+    EXPECT_EQ(paragraphsOf("S1 崩溃了。没有领导者。"), 2);
+    EXPECT_EQ(paragraphsOf("See Fig. 8 of the paper."), 1);
+}
+
+} // namespace raftarium
