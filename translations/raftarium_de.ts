@@ -32353,10 +32353,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Antwort: %1, nach %2 ms</translation>
     </message>
     <message>
-        <source>answer: no match</source>
-        <translation>Antwort: passt nicht</translation>
-    </message>
-    <message>
         <source>OK at once</source>
         <translation>sofort OK</translation>
     </message>
@@ -32407,32 +32403,44 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Schreiben ruht</translation>
     </message>
     <message>
-        <source>writes work again</source>
-        <translation>Schreiben geht wieder</translation>
-    </message>
-    <message>
-        <source>after %1 ms of outage</source>
-        <translation>nach %1 ms Ausfall</translation>
-    </message>
-    <message>
-        <source>writes are stalled</source>
-        <translation>Schreiben stockt</translation>
-    </message>
-    <message>
-        <source>an outage begins</source>
-        <translation>ein Ausfall beginnt</translation>
-    </message>
-    <message>
-        <source>%1 ms of outage so far</source>
-        <translation>bisher %1 ms Ausfall</translation>
-    </message>
-    <message>
         <source>%2 sends %1 what it lacks.</source>
         <translation>%2 schickt %1, was dort fehlt.</translation>
     </message>
     <message>
         <source>%2 sends %1 what they lack.</source>
         <translation>%2 schickt %1, was ihnen fehlt.</translation>
+    </message>
+    <message>
+        <source>So %1 stays short of the %2 votes that it needs.</source>
+        <translation>Also fehlt es %1 an den nötigen %2 Stimmen.</translation>
+    </message>
+    <message>
+        <source>Competing clients send %2 to %1.</source>
+        <translation>Konkurrierende Clients senden %2 an %1.</translation>
+    </message>
+    <message>
+        <source>cas failed</source>
+        <translation>erfolglos</translation>
+    </message>
+    <message>
+        <source>answer: failed</source>
+        <translation>Antwort: gescheitert</translation>
+    </message>
+    <message>
+        <source>outage for writes</source>
+        <translation>Ausfall des Schreibens</translation>
+    </message>
+    <message>
+        <source>over after %1 ms</source>
+        <translation>vorbei nach %1 ms</translation>
+    </message>
+    <message>
+        <source>begins now</source>
+        <translation>beginnt jetzt</translation>
+    </message>
+    <message>
+        <source>%1 ms so far</source>
+        <translation>bisher %1 ms</translation>
     </message>
 </context>
 </TS>

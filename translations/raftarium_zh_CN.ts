@@ -32321,10 +32321,6 @@ Click to go to the event that wrote it.</source>
         <translation>答复：%1，用时 %2 ms</translation>
     </message>
     <message>
-        <source>answer: no match</source>
-        <translation>答复：不匹配</translation>
-    </message>
-    <message>
         <source>OK at once</source>
         <translation>立即成功</translation>
     </message>
@@ -32375,32 +32371,44 @@ Click to go to the event that wrote it.</source>
         <translation>写入已暂停</translation>
     </message>
     <message>
-        <source>writes work again</source>
-        <translation>写入已恢复</translation>
-    </message>
-    <message>
-        <source>after %1 ms of outage</source>
-        <translation>此前中断了 %1 ms</translation>
-    </message>
-    <message>
-        <source>writes are stalled</source>
-        <translation>写入受阻</translation>
-    </message>
-    <message>
-        <source>an outage begins</source>
-        <translation>服务开始中断</translation>
-    </message>
-    <message>
-        <source>%1 ms of outage so far</source>
-        <translation>已中断 %1 ms</translation>
-    </message>
-    <message>
         <source>%2 sends %1 what it lacks.</source>
         <translation>%2 把 %1 缺少的内容发给它。</translation>
     </message>
     <message>
         <source>%2 sends %1 what they lack.</source>
         <translation>%2 把 %1 缺少的内容发给它们。</translation>
+    </message>
+    <message>
+        <source>So %1 stays short of the %2 votes that it needs.</source>
+        <translation>因此 %1 凑不够所需的 %2 票。</translation>
+    </message>
+    <message>
+        <source>Competing clients send %2 to %1.</source>
+        <translation>相互竞争的客户端向 %1 发送 %2。</translation>
+    </message>
+    <message>
+        <source>cas failed</source>
+        <translation>cas 失败</translation>
+    </message>
+    <message>
+        <source>answer: failed</source>
+        <translation>答复：失败</translation>
+    </message>
+    <message>
+        <source>outage for writes</source>
+        <translation>写入中断</translation>
+    </message>
+    <message>
+        <source>over after %1 ms</source>
+        <translation>%1 ms 后恢复</translation>
+    </message>
+    <message>
+        <source>begins now</source>
+        <translation>从现在开始</translation>
+    </message>
+    <message>
+        <source>%1 ms so far</source>
+        <translation>已持续 %1 ms</translation>
     </message>
 </context>
 </TS>

@@ -40,8 +40,6 @@ ClientView::ClientView(const Timeline& timeline, BranchId branch, EventIndex fro
         addRequests(event, cursor.cluster());
         if ((event.record.marks & mark::kCommit) != 0 && !requests_.empty())
             addAnswersOfCommit(cursor.cluster());
-        if (event.action)
-            actions_.push_back(index);
         const bool isWorking =
             canCommitWrites(cursor.cluster()) &&
             (wasWorking || (event.record.marks & mark::kCommit) != 0 || !hasWaitingWrite(cursor.cluster()));
@@ -63,33 +61,41 @@ bool ClientView::hasWaitingWrite(const Cluster& cluster) const {
 
 void ClientView::followOutages(const Event& event, const Cluster& after, bool wasWorking, bool isWorking) {
     const EventIndex events = after.eventCount();
-    if (event.action && !event.action->is<action::Submit, action::Read>() && !outages_.empty()) {
-        Span& last = outages_.back();
-        if (last.last == kNoEvent)
-            last.isHandover = false;
-        else
-            last.forgottenAfter = std::min(last.forgottenAfter, events);
+    if (event.action && !event.action->is<action::Submit, action::Read>()) {
+        changes_.push_back(event.record.index);
+        // Shutting the old leader down is what a handover is for.
+        const auto* stop = event.action->as<action::Stop>();
+        if (!outages_.empty() && outages_.back().last == kNoEvent && !(stop && stop->server == outages_.back().leaving))
+            outages_.back().leaving = 0;
     }
     if (wasWorking && !isWorking)
         outages_.push_back({.first = events,
                             .begin = after.now(),
-                            .isHandover = event.action && event.action->is<action::Transfer>()});
+                            .leaving = event.action && event.action->is<action::Transfer>() ? after.leader() : 0});
     else if (!wasWorking && isWorking && !outages_.empty())
         std::tie(outages_.back().last, outages_.back().end) = std::pair(events, after.now());
 }
 
-/// False if that cannot be told, since the beginning of the log is compacted or far back.
-static bool missesCommittedValue(const Request& read, const Cluster& cluster) {
-    constexpr Index kLongestReplay = 200;
-    const Log& committed = cluster.committed();
-    if (committed.baseIndex() > 0 || committed.lastIndex() > kLongestReplay)
-        return false;
+std::optional<Store> storeAfter(const Log& log, Index last) {
+    constexpr Index kLongestReplay = 100;
+    if (log.baseIndex() > 0 || last > kLongestReplay)
+        return std::nullopt;
     Store store;
-    for (Index index = 1; index <= committed.lastIndex(); ++index) {
-        if (const Command* command = committed.at(index).command())
+    for (Index index = 1; index <= last; ++index) {
+        if (const Command* command = log.at(index).command())
             store.apply(*command, index);
     }
-    return store.read(read.command->key) != read.result;
+    return store;
+}
+
+static bool missesCommittedValue(const Request& read, const Cluster& cluster) {
+    const std::optional<Store> store = storeAfter(cluster.committed(), cluster.committed().lastIndex());
+    return store && store->read(read.command->key) != read.result;
+}
+
+bool ClientView::hasChangedSince(EventIndex events, const Cluster& cluster) const {
+    const auto next = std::ranges::lower_bound(changes_, events);
+    return next != changes_.end() && *next < cluster.eventCount();
 }
 
 void ClientView::addRequests(const Event& event, const Cluster& after) {
@@ -139,8 +145,6 @@ WriteFate ClientView::fateOf(const Traced& write, const Cluster& cluster) {
 }
 
 ClientFacts ClientView::factsOf(const Cluster& cluster, Time time) const {
-    constexpr std::ptrdiff_t kActionsUntilOld = 3;
-    const auto nextAction = std::ranges::lower_bound(actions_, cluster.eventCount());
     ClientFacts facts;
     for (const auto& [id, traced] : requests_) {
         if (id > cluster.requests().size())
@@ -149,7 +153,7 @@ ClientFacts ClientView::factsOf(const Cluster& cluster, Time time) const {
                                      ? *traced.answer
                                      : cluster.requests()[static_cast<std::size_t>(id - 1)];
         if (request.status == RequestStatus::answered && request.command->kind == CommandKind::set &&
-            nextAction - std::ranges::upper_bound(actions_, request.endedIn) > kActionsUntilOld)
+            hasChangedSince(request.endedIn, cluster))
             continue;
         const Time until = request.status == RequestStatus::waiting ? time : request.ended;
         const WriteFate fate = request.status == RequestStatus::unknown ? fateOf(traced, cluster) : WriteFate::open;
@@ -159,8 +163,8 @@ ClientFacts ClientView::factsOf(const Cluster& cluster, Time time) const {
         if (each.first > cluster.eventCount())
             break;
         const bool isOver = each.last <= cluster.eventCount();
-        facts.outage = {each.first, (isOver ? each.end : time) - each.begin, isOver, each.isHandover};
-        if (each.forgottenAfter <= cluster.eventCount())
+        facts.outage = {each.first, (isOver ? each.end : time) - each.begin, isOver, each.leaving != 0};
+        if (isOver && hasChangedSince(each.last, cluster))
             facts.outage.reset();
     }
     return facts;

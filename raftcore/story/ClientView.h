@@ -32,13 +32,13 @@ struct Outage {
     /// Until it has ended, or else so far.
     Time duration = 0;
     bool isOver = false;
-    /// Whether it has begun with a transfer of leadership, and nothing else was done to the cluster until its end.
+    /// Whether it has begun with a transfer of leadership, and no fault has had a part in it.
     bool isHandover = false;
     bool operator==(const Outage&) const = default;
 };
 
 struct ClientFacts {
-    /// Oldest first. A write that went well is left out after a few further actions.
+    /// Oldest first. A write that went well is left out from the next fault or repair on.
     std::vector<SeenRequest> requests{};
     /// The latest one, until the next fault or repair after its end. It would be taken for the cost of that action.
     std::optional<Outage> outage{};
@@ -46,6 +46,9 @@ struct ClientFacts {
 
 /// Whether a leader takes new writes, and reaches a majority that has not left its term.
 bool canCommitWrites(const Cluster& cluster);
+
+/// The values after a log's entries up to `last`. None if its beginning is compacted, or far back.
+std::optional<Store> storeAfter(const Log& log, Index last);
 
 class ClientView {
 public:
@@ -75,22 +78,22 @@ private:
         EventIndex last = kNoEvent;
         Time begin = 0;
         Time end = 0;
-        bool isHandover = false;
-        /// The number of events after which it is no longer told.
-        EventIndex forgottenAfter = kNoEvent;
+        /// The leader that hands over; 0 if the outage has any other cause.
+        ServerId leaving = 0;
     };
 
     void addRequests(const Event& event, const Cluster& after);
     void addAnswersOfCommit(Cluster future);
     void followOutages(const Event& event, const Cluster& after, bool wasWorking, bool isWorking);
+    [[nodiscard]] bool hasChangedSince(EventIndex events, const Cluster& cluster) const;
     [[nodiscard]] bool hasWaitingWrite(const Cluster& cluster) const;
     [[nodiscard]] static WriteFate fateOf(const Traced& write, const Cluster& cluster);
 
     /// By their numbers.
     std::map<std::uint64_t, Traced> requests_;
     std::vector<Span> outages_;
-    /// The events in which somebody acts.
-    std::vector<EventIndex> actions_;
+    /// The events in which somebody does anything but send a request.
+    std::vector<EventIndex> changes_;
 };
 
 } // namespace raft

@@ -3,6 +3,7 @@
 
 #include "raftcore/explain/Reach.h"
 #include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/ClientView.h"
 #include "raftcore/story/CommitReasons.h"
 
 #include <algorithm>
@@ -435,34 +436,24 @@ static bool hasDuplicates(const std::vector<IndexedEntry>& commands) {
 
 /// Says whether each compare-and-set among these committed commands finds what it expects. Empty if that is not known.
 static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>& commands) {
-    constexpr Index kLongestReplay = 100;
-    const auto isSwap = [](const IndexedEntry& each) {
-        return each.entry.command()->kind == CommandKind::compareAndSet;
-    };
     Text text;
-    if (committed.baseIndex() > 0 || committed.lastIndex() > kLongestReplay ||
-        std::none_of(commands.begin(), commands.end(), isSwap))
-        return text;
-    Store store;
-    for (Index index = 1; index <= commands.back().index; ++index) {
-        const Command* command = committed.at(index).command();
-        if (!command)
+    for (const IndexedEntry& entry : commands) {
+        const Command& command = *entry.entry.command();
+        const std::optional<Store> store =
+            command.kind == CommandKind::compareAndSet ? storeAfter(committed, entry.index - 1) : std::nullopt;
+        if (!store || store->knows(command))
             continue;
-        const IndexedEntry entry{index, committed.at(index)};
-        const std::string* value = store.find(command->key);
-        if (isSwap(entry) && !store.knows(*command) && std::count(commands.begin(), commands.end(), entry) > 0) {
-            // Two commands with the same words would be taken for one.
-            const IndexedEntry named = hasDuplicates(commands) ? IndexedEntry{index} : entry;
-            const std::vector<std::string> words{commandNames({named}, Place::atBeginning),
-                                                 shortened(printable(command->key), 24), value ? valueName(*value) : "",
-                                                 valueName(command->value), valueName(command->expected.text())};
-            addSentences(text, {!value ? kSwapFindsNothing
-                                : *value == command->expected.text()
-                                    ? QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.")
-                                    : kSwapFindsOther,
-                                words});
-        }
-        store.apply(*command, index);
+        const std::string* value = store->find(command.key);
+        // Two commands with the same words would be taken for one.
+        const IndexedEntry named = hasDuplicates(commands) ? IndexedEntry{entry.index} : entry;
+        const std::vector<std::string> words{commandNames({named}, Place::atBeginning),
+                                             shortened(printable(command.key), 24), value ? valueName(*value) : "",
+                                             valueName(command.value), valueName(command.expected.text())};
+        addSentences(text,
+                     {!value                              ? kSwapFindsNothing
+                      : *value == command.expected.text() ? QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.")
+                                                          : kSwapFindsOther,
+                      words});
     }
     return text;
 }
@@ -513,7 +504,7 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
     for (const IndexedEntry& each : commands)
         named_.push_back(*each.entry.command());
     named_.erase(named_.begin(), named_.end() - static_cast<std::ptrdiff_t>(std::min(named_.size(), kRemembered)));
-    Text text = counted(commands.size(), isAgain ? kCommittedAgain : QT_TRANSLATE_NOOP("text", "%1 is committed."),
+    Text text = counted(commands.size(), isAgain ? kCommittedAgain : kIsCommitted,
                         QT_TRANSLATE_NOOP("text", "%1 are committed."), {commandNames(commands, Place::atBeginning)});
     const bool isTwice = commands.size() == 2 && hasDuplicates(commands);
     if (isTwice)

@@ -375,6 +375,10 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
         own.index >= other.index && own.term < other.term)
         addSentences(
             text, {own.index > other.index ? kEndsInOlderTerm : kHasOlderTerm, {number(own.term), number(other.term)}});
+    // With a vote besides its own, a reader would ask why one refusal matters.
+    if (telling.isSound && candidate.role == Role::candidate && candidate.configuration.outgoing.empty() &&
+        candidate.votesGranted.united(open.without(ahead)).size() > 1)
+        addSentences(text, {kFallsShort, {telling.name(), number(candidate.configuration.votesNeeded())}});
     telling.tell(StoryKind::noWinner, std::move(text), serversWith(telling.host->id(), ahead), lacked);
 }
 

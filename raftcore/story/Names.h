@@ -171,6 +171,9 @@ inline constexpr const char* kRemembersVote =
 inline constexpr const char* kEndsInOlderTerm =
     QT_TRANSLATE_NOOP("text", "The last term matters more than the length, and its log ends in term %1, not %2.");
 inline constexpr const char* kHasOlderTerm = QT_TRANSLATE_NOOP("text", "Its log ends in term %1, not %2.");
+inline constexpr const char* kFallsShort =
+    QT_TRANSLATE_NOOP("text", "So %1 stays short of the %2 votes that it needs.");
+inline constexpr const char* kCompetingSent = QT_TRANSLATE_NOOP("text", "Competing clients send %2 to %1.");
 inline constexpr const char* kHasMissed = QT_TRANSLATE_NOOP("text", "%1 has missed %2.");
 inline constexpr const char* kHasMissedElection =
     QT_TRANSLATE_NOOP("text", "%1 has missed the election of %3, and lacks %2.");
@@ -220,6 +223,7 @@ inline constexpr const char* kAppendsDuplicate =
     QT_TRANSLATE_NOOP("text", "%1 treats it as a new command, although it repeats entry %2.");
 inline constexpr const char* kExecutedAgain =
     QT_TRANSLATE_NOOP("text", "So the command of entry %1 is executed a second time.");
+inline constexpr const char* kIsCommitted = QT_TRANSLATE_NOOP("text", "%1 is committed.");
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
 inline constexpr const char* kOldLeaderRefused =
     QT_TRANSLATE_NOOP("text", "%1 refuses a message from %2, because its own term is higher.");

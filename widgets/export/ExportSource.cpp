@@ -101,6 +101,11 @@ bool ExportSource::suitsRows() const {
     // In a ring of more than three, the values would touch each other.
     if (isAboutNextIndex_ || (isAboutValues() && end.hosts().size() > 3))
         return true;
+    // The ring does not show who lacks an entry. But only there do single links have room.
+    const auto cutsLink = [](const raft::PlacedAction& each) { return each.action.is<raft::action::Cut>(); };
+    if (showsStory() && end.hosts().size() > 3 && widthOfLogs(end) > 0 &&
+        std::ranges::none_of(history.actions(), cutsLink))
+        return true;
     // A log is longest in the end, or just before it loses entries.
     std::optional<raft::EventIndex> moment = to_;
     for (int i = 0; i <= kMostDeletions && moment && *moment >= from_; ++i) {

@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Standing.h"
 #include "raftcore/story/StoryBook.h"
 #include "raftcore/story/folding/Folding.h"
 #include "raftcore/story/folding/Shortening.h"
@@ -138,6 +139,22 @@ void letOutcomeEnd(const Story& story, raft::BranchId branch, ExportedSteps& ste
     scene::StepParts& standing = listingOf(story.back(), branch, steps).parts;
     standing.isRoutine = true;
     standing.shortest.clear();
+}
+
+/// A figure or a video seldom has room for how things stand. If it ends with a server that gets a compare-and-set, only
+/// the value tells whether that has succeeded.
+void endOnValue(Story& story, const raft::BranchHistory& history) {
+    if (!endsTwice(story, {}))
+        return;
+    raft::StoryStep& outcome = story[story.size() - 2];
+    const auto isSwap = [](const raft::IndexedEntry& each) {
+        return each.entry.command()->kind == raft::CommandKind::compareAndSet;
+    };
+    if (outcome.kind != raft::StoryKind::caughtUp || std::ranges::none_of(outcome.commands, isSwap))
+        return;
+    raft::addSentences(outcome.text,
+                       raft::firstSentenceOf(raft::story::standingOf(history.stateAfter(outcome.event + 1))));
+    story.pop_back();
 }
 
 /// Whether a server has refused the first command of this step, which is one of `story`.
@@ -301,6 +318,8 @@ raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProg
         if (const raft::Text lasted = raft::whatHasLasted(story, end);
             !lasted.empty() && raft::brokenIn(timeline, branch.id, to).empty())
             raft::addSentences(story.back().text, lasted);
+        if (use != StepsFor::slides)
+            endOnValue(story, timeline.history(branch.id));
         addStory(source, branch.id, std::move(story), use, steps);
         if (steps.empty() && branch.id == shown)
             steps.push_back({source.moment(to), source.title()});

@@ -154,7 +154,7 @@ static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& clu
             const std::string command = scene::shortCommand(log.at(index));
             if (const std::string value =
                     command.substr(std::min({command.find('='), command.find("→"), command.size()}));
-                !value.empty() && shown.contains(value))
+                !value.empty() && (shown.contains(value) || shown.contains("…" + value)))
                 commands[value].insert(command);
         }
     }
@@ -177,7 +177,8 @@ static bool isTooNarrow(ExportSource& source, const ExportedStep& step, const sc
         const raft::Entry& entry = host->server.state().persistent.log.at(id.number);
         const std::string words(
             scene::cellWords(scene::entryFact(cluster, id.number, entry, {}), scene::shortCommand(entry)));
-        return !words.empty() && !shown.contains(words);
+        return !words.empty() && !shown.contains(words) &&
+               !shown.contains(pictureWords().say(QT_TRANSLATE_NOOP("text", "cas failed")));
     });
 }
 

@@ -120,8 +120,11 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
                   .isOfStory = step.isOfStory});
         slides_.back().view = (*run)->look.options.lesson;
         slides_.back().from = std::max(slides_.back().from, source.lastLeftOutBefore(moment));
-        // A clip would wait under the action's text, and show the action only in its last frame.
-        if (step.isOfStory && source.timeline().history(moment.branch).actionAt(moment.events - 1))
+        // A clip would wait under the action's text, and show the action only in its last frame. If no time passes,
+        // nothing in it would move.
+        const raft::BranchHistory& history = source.timeline().history(moment.branch);
+        if (step.isOfStory && (history.actionAt(moment.events - 1) ||
+                               history.timeAfter(slides_.back().from) == history.timeAfter(moment.events)))
             slides_.back().from = moment.events;
         survey.addStretch(moment.branch, slides_.back().from, moment.events);
         survey.addText(caption);

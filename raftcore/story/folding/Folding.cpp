@@ -34,6 +34,14 @@ bool isPlainCommit(const StoryStep& step) {
     return step.kind == Kind::committed && step.text.next.empty() && step.text.source != kCommittedAgain;
 }
 
+/// Whether both are compare-and-sets of which only one can succeed. No single client would send them together.
+bool competes(const IndexedEntry& one, const IndexedEntry& other) {
+    const Command& a = *one.entry.command();
+    const Command& b = *other.entry.command();
+    return a.kind == CommandKind::compareAndSet && b.kind == a.kind && a.key == b.key && a.expected == b.expected &&
+           (one.index == other.index || a.value != b.value);
+}
+
 StoryStep commandsAsOne(StepRun run, const Cluster& names) {
     StoryStep all = unionOf(run, Kind::committed);
     std::size_t sent = 0;
@@ -46,6 +54,9 @@ StoryStep commandsAsOne(StepRun run, const Cluster& names) {
     if (committed == 0) {
         all.kind = Kind::command;
         all.text = {isNamed ? kSent : QT_TRANSLATE_NOOP("text", "%1 gets commands, and stores them as %2."), arguments};
+        if (std::ranges::all_of(all.commands,
+                                [&all](const IndexedEntry& each) { return competes(each, all.commands.front()); }))
+            all.text.source = kCompetingSent;
     } else if (sent == committed && isNamed && all.servers.size() == 1) {
         all.text = counted(sent, kOneCommitted, kSomeCommitted, arguments);
     } else {
@@ -55,8 +66,7 @@ StoryStep commandsAsOne(StepRun run, const Cluster& names) {
             std::copy_if(run.begin(), run.end(), std::back_inserter(arrivals), isArrival);
             all.text = {kSent, {arguments.front(), commandNames(unionOf(arrivals, Kind::command).commands)}};
         }
-        addSentences(all.text, counted(committed, QT_TRANSLATE_NOOP("text", "%1 is committed."),
-                                       QT_TRANSLATE_NOOP("text", "%1 are committed."),
+        addSentences(all.text, counted(committed, kIsCommitted, QT_TRANSLATE_NOOP("text", "%1 are committed."),
                                        {commandNames(all.commands, Place::atBeginning)}));
     }
     return all;
@@ -127,6 +137,11 @@ Steps withArrivalsInCommits(const Steps& steps, const IsPinned& isPinned) {
         StoryStep all = unionOf(run, Kind::committed);
         all.text = run.front().text;
         addSentences(all.text, run.back().text);
+        // The same command need not be named twice in a row.
+        if (run.size() == 2 && all.commands.size() == 1 && run.back().text.source == kIsCommitted) {
+            all.text.source = kOneCommitted;
+            all.text.next.erase(all.text.next.begin());
+        }
         return all;
     });
 }

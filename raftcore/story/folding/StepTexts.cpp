@@ -66,7 +66,7 @@ static bool tellsInheritance(const Text& aside) {
 
 Text briefTextOf(const StoryStep& step) {
     Text text = step.text;
-    std::erase_if(text.next, tellsInheritance);
+    std::erase_if(text.next, [](const Text& each) { return tellsInheritance(each) || each.source == kFallsShort; });
     // That several can crash at once is rather the point than an aside.
     const bool isOfSeveral = text.source == kSeveralCrash;
     std::erase_if(text.next,
@@ -88,8 +88,7 @@ bool tellsSendingAndCommit(const StoryStep& step) {
 }
 
 static Text commitOf(const StoryStep& step) {
-    return {step.text.source == kOneCommitted ? QT_TRANSLATE_NOOP("text", "%1 is committed.")
-                                              : QT_TRANSLATE_NOOP("text", "%1 are committed."),
+    return {step.text.source == kOneCommitted ? kIsCommitted : QT_TRANSLATE_NOOP("text", "%1 are committed."),
             {step.text.arguments[1]}};
 }
 
@@ -233,7 +232,8 @@ Text shortestTextOf(const StoryStep& step) {
         tellsLastMessage(text) || text.source == kAsksThoughRemoved || text.source == kChangeCommitted ||
         !stepDownOf(step).empty())
         return text;
-    const bool isSending = text.source == kSent && !step.commands.empty() && step.commands.front().index > 0;
+    const bool isSending = (text.source == kSent || text.source == kCompetingSent) && !step.commands.empty() &&
+                           step.commands.front().index > 0;
     if (step.kind != Kind::action && !isSending)
         return {};
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
@@ -260,7 +260,7 @@ static bool isCommonAside(const Text& aside) {
 
 bool losesRareAside(const StoryStep& step) {
     // Their fewest words say the same in another way.
-    if (isRefusedForItsLog(step) || tellsSendingAndCommit(step))
+    if (isRefusedForItsLog(step) || (tellsSendingAndCommit(step) && step.text.next.empty()))
         return false;
     const Text shortest = shortestTextOf(step);
     const std::vector<Text> asides = briefTextOf(forVideo(step)).next;

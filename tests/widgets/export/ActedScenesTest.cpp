@@ -374,8 +374,8 @@ TEST_F(ActedScenes, ACommitSaysWhetherItHasWaitedForASlowLink) {
     act(R"({"at": 300, "do": "setTiming", "from": 3, "to": 1, "latency": [80, 90]}, )" + write(400, "x=1") +
             R"(, {"at": 600, "do": "stop", "server": 2}, )" + write(700, "x=2"),
         90);
-    EXPECT_TRUE(has({stepWith("x=1 is committed").text}, "without waiting for S1."));
-    EXPECT_TRUE(has({stepWith("x=2 is committed").text}, "needed the slow link to S1."));
+    EXPECT_TRUE(has({stepWith("x=1 to S3, and it is committed").text}, "without waiting for S1."));
+    EXPECT_TRUE(has({stepWith("x=2 to S3, and it is committed").text}, "needed the slow link to S1."));
 }
 
 TEST_F(ActedScenes, TheCrashOfACandidateSaysWhatItEnds) {

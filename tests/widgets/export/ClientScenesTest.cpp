@@ -28,6 +28,9 @@ protected:
         }
         return notes;
     }
+    scene::SheetLook slideLook() {
+        return source_->videoLook(gif(), {1280, 720}, {scene::Part::stage, scene::Part::sentence});
+    }
     std::vector<scene::Sheet> slides() {
         Slideshow show(settings_, {1280, 720});
         EXPECT_TRUE(show.add(run_, true, always));
@@ -41,7 +44,7 @@ protected:
 TEST_F(ClientScenes, TheLastSlideHasTheLatestAnswerAndTheOutage) {
     actLostMajority();
     EXPECT_EQ(notesOn(slides().back()),
-              (Texts{"client to S3: cart=4", "OK after 455 ms", "writes work again", "after 555 ms of outage"}));
+              (Texts{"client to S3: cart=4", "OK after 455 ms", "outage for writes", "over after 555 ms"}));
 }
 
 TEST_F(ClientScenes, AGifCountsHowLongAClientWaits) {
@@ -62,7 +65,7 @@ TEST_F(ClientScenes, AGifCountsHowLongAClientWaits) {
 TEST_F(ClientScenes, AFigureTellsEachAnswerAndOutageOnce) {
     actLostMajority();
     const Texts words = wordsOfFigure();
-    for (const char* each : {"OK after 22 ms", "OK after 455 ms", "an outage begins", "after 555 ms of outage"})
+    for (const char* each : {"OK after 22 ms", "OK after 455 ms", "begins now", "over after 555 ms"})
         EXPECT_EQ(std::ranges::count(words, each), 1) << each;
 }
 
@@ -84,6 +87,82 @@ TEST_F(ClientScenes, ManyWritesShareANoteRatherThanVanish) {
 TEST_F(ClientScenes, ARunWithItsOwnCaptionsKeepsItsWholeStage) {
     act(write(350, "x=1") + R"(, {"when": {"applied": 1, "server": 3}, "do": "bookmark", "caption": "Done"})", 40);
     EXPECT_EQ(notesOn(slides().back()), Texts());
+}
+
+TEST_F(ClientScenes, AnOldAnswerDoesNotStandUnderALaterFault) {
+    act(write(282, "x=1") + R"(, {"at": 394, "do": "pause", "server": 3})", 34);
+    EXPECT_EQ(notesOn(source_->slide(stepWith("S3 is paused").moment, slideLook(), {}, {})),
+              (Texts{"outage for writes", "begins now"}));
+}
+
+TEST_F(ClientScenes, ARaceOfCompareAndSetsShowsWhichHasFailed) {
+    act(write(293, "lock=free") + ", " + write(394, "cas lock free ann") + ", " + write(394, "cas lock free bob"), 70);
+    EXPECT_TRUE(has(texts(), "Competing clients send")) << raft::listOf(texts(), "\n");
+    const Texts words = wordsOfFigure();
+    EXPECT_TRUE(has(words, "free→ann"));
+    EXPECT_TRUE(has(words, "cas failed"));
+    EXPECT_TRUE(has(words, "answer: failed"));
+}
+
+TEST_F(ClientScenes, AShortVideoGoesOnUntilAllHaveHeardOfTheLastCommit) {
+    act(write(293, "lock=free") + ", " + write(394, "cas lock free ann") + ", " + write(394, "cas lock free bob") +
+            ", " + write(470, "cas lock ann free") + ", " + write(578, "cas lock free bob"),
+        101);
+    EXPECT_FALSE(has(textsOfGif(), "All servers have the same log."));
+    const raft::Cluster end = history().stateAfter(gif().frames.back().events);
+    for (const raft::Host& host : end.hosts())
+        EXPECT_EQ(host.server.state().commitIndex, 5U);
+}
+
+TEST_F(ClientScenes, AFigureThatEndsOnACompareAndSetGivesTheValue) {
+    act(write(300, "lock=free") + ", " + write(380, "cas lock free ann") +
+            R"(, {"at": 480, "do": "pause", "server": 3}, )" + write(950, "cas lock free bob") +
+            R"(, {"at": 1080, "do": "resume", "server": 3})",
+        230, 5);
+    EXPECT_TRUE(texts(StepsFor::figure).back().ends_with("and lock is “ann”.")) << texts(StepsFor::figure).back();
+}
+
+TEST_F(ClientScenes, AStaleReadIsMarkedAndNamedInTheTitle) {
+    act(write(300, "x=1") + R"(, {"at": 450, "do": "partition", "groups": [[1]]}, )" + write(460, "x=2") +
+            R"(, {"at": 520, "do": "read", "key": "x", "server": 1, "mode": "local"})",
+        60);
+    EXPECT_TRUE(
+        has(notesOn(source_->slide(stepWith("out of date").moment, slideLook(), {}, {})), "outdated answer: 1"));
+    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a stale read");
+}
+
+TEST_F(ClientScenes, AHealingGivesItsPanelToACrowdedText) {
+    act(R"({"at": 241.493, "do": "partition", "groups": [[2, 3]]},
+           {"do": "submit", "server": 3, "command": "paid=40"},
+           {"at": 285.793, "do": "stop", "server": 3}, {"do": "healAll"}, {"do": "timeout", "server": 2}, )" +
+            write(327, "ship=yes"),
+        74, 5);
+    const Texts panels = texts(StepsFor::figure);
+    EXPECT_FALSE(std::ranges::contains(panels, "The network heals.")) << raft::listOf(panels, "\n");
+    EXPECT_TRUE(panels.back().starts_with("paid=40 and ship=yes are committed.")) << panels.back();
+}
+
+TEST_F(ClientScenes, ARefusedCandidateCountsTheVotesThatAreDrawn) {
+    act(R"({"at": 341.44, "do": "stop", "server": 1}, {"do": "stop", "server": 2},
+           {"at": 425.989, "do": "submit", "server": 3, "command": "x=1"},
+           {"at": 634.888, "do": "stop", "server": 3}, {"do": "stop", "server": 4},
+           {"at": 699.62, "do": "restart", "server": 1}, {"do": "restart", "server": 2})",
+        148, 5);
+    const raft::Moment refusal = stepWith("So S1 stays short of the 3 votes that it needs.").moment;
+    static_cast<void>(source_->slide(refusal, slideLook(), {}, {}));
+    EXPECT_EQ(history().stateAfter(refusal.events).server(1).votesGranted.size(), 1U);
+    const scene::StageFacts facts = scene::factsOf(source_->maker().frame());
+    EXPECT_EQ(std::ranges::count(facts.find(1)->votes, scene::Answer::granted, &scene::VoteFact::answer), 2);
+    EXPECT_EQ(source_->layout(), scene::Layout::rows);
+}
+
+TEST_F(ClientScenes, AStepThatTakesNoTimeHasNoClip) {
+    act(R"({"at": 300, "do": "pause", "server": 3}, {"at": 700, "do": "resume", "server": 3})", 80);
+    Slideshow show(settings_, {1280, 720});
+    ASSERT_TRUE(show.add(run_, true, always));
+    const auto slide = std::ranges::find(show.slides(), stepWith("steps down").moment, &Slide::moment);
+    ASSERT_NE(slide, show.slides().end());
+    EXPECT_FALSE(slide->moves());
 }
 
 TEST_F(ClientScenes, TheSlidesOfRandomScenesAreLegible) {

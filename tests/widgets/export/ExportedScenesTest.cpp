@@ -178,8 +178,9 @@ TEST_F(StepsOfExports, ASlowDiskIsNamedWhenACommitWaitsForIt) {
             {"at": 520, "do": "submit", "server": 3, "command": "set x 2"}, {"at": 900, "do": "restart", "server": 2}]})")
              .value());
 
-    EXPECT_TRUE(stepWith("x=1 is committed").text.ends_with("without waiting for S1.")) << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(stepWith("x=2 is committed").text.ends_with("needed the slow disk of S1."));
+    EXPECT_TRUE(stepWith("x=1 to S3, and it is committed").text.ends_with("without waiting for S1."))
+        << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(stepWith("x=2 to S3, and it is committed").text.ends_with("needed the slow disk of S1."));
 }
 
 TEST_F(StepsOfExports, APausedLeaderStepsDownAndCatchesUp) {
@@ -261,7 +262,7 @@ TEST_F(StepsOfExports, AFigureSpellsOutTheCommandsOfNarrowEntries) {
     open(run);
     const Texts written = wordsOfFigure();
 
-    EXPECT_GT(std::ranges::count(written, "=1"), 0);
+    EXPECT_GT(std::ranges::count(written, "…=1"), 0);
     EXPECT_TRUE(has(written, "only the value of a command: partitions=1, partitions=2"));
 }
 

@@ -237,7 +237,7 @@ TEST_F(MessageScenes, BesideADroppedCopyTheOtherOneIsStillOnItsWay) {
 
 TEST_F(MessageScenes, ACommitOnASlowNetworkSaysHowLongItTook) {
     act(R"({"at": 400, "do": "setTiming", "latency": [50, 50]}, )" + write(500, "x=1"), 60);
-    EXPECT_TRUE(has(texts(), "x=1 is committed. That took 100 ms.")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "x=1 to S3, and it is committed. That took 100 ms.")) << raft::listOf(texts(), "\n");
 }
 
 } // namespace raftarium

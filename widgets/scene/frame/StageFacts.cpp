@@ -31,6 +31,25 @@ std::vector<VoteFact> votesOf(const raft::ServerState& state, const Frame::Victo
     return votes;
 }
 
+/// A still draws the votes that are on their way like those that have arrived. So a refused candidate counts them too,
+/// unless that would make it a winner.
+void countDrawnVotes(const Frame& frame, const raft::ServerState& candidate, std::vector<VoteFact>& votes) {
+    if (!frame.arrows || !frame.options.isOfStory || candidate.role != raft::Role::candidate ||
+        candidate.votesDenied.empty())
+        return;
+    raft::ServerSet granted = candidate.votesGranted;
+    for (const FigureArrow& arrow : *frame.arrows) {
+        const raft::Message& vote = *arrow.message.message;
+        if (!arrow.isLost && vote.kind() == raft::MessageKind::requestVoteReply && !vote.isDenial() &&
+            vote.to == candidate.id && vote.term == candidate.persistent.currentTerm)
+            granted.insert(vote.from);
+    }
+    if (candidate.configuration.isMajority(granted))
+        return;
+    for (VoteFact& each : votes)
+        each.answer = granted.contains(each.voter) ? Answer::granted : each.answer;
+}
+
 void readTimer(const raft::Host& host, const raft::Timing& timing, raft::Time time, ServerFact& fact) {
     if (host.stopped)
         return;
@@ -158,6 +177,7 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
         fact.votedForName = frame.cluster.nameOf(fact.votedFor);
     fact.isVoteShown = isVoteShown(frame, host);
     fact.votes = votesOf(state, frame.victory);
+    countDrawnVotes(frame, state, fact.votes);
     fact.hasNumberedMarks = !frame.options.presentation;
     fact.hasNumberedWitnesses = fact.hasNumberedMarks && !frame.options.isRecording;
     readTimer(host, frame.cluster.timing(), time, fact);

@@ -94,10 +94,18 @@ static std::string fittingWords(std::string_view words, double room, Font font, 
         return std::string(words);
     if (font.size <= 0)
         return {};
-    // Commands of one key differ in their values.
+    // Commands of one key differ in their values. A compare-and-set has two.
+    if (const std::size_t arrow = words.find("→"), space = words.find(' ');
+        arrow != std::string_view::npos && space < arrow &&
+        measure.width(words.substr(space + 1), font) <= room + kCellPadding / 2)
+        return std::string(words.substr(space + 1));
     const std::size_t sign = std::min(words.find('='), words.find("→"));
-    if (sign > 1 && sign <= kLongestKey && measure.width(words.substr(sign), font) <= room + kCellPadding / 2)
-        return std::string(words.substr(sign));
+    // Without the dots, a term and a value would read as an equation.
+    for (const char* dots : {"…", ""}) {
+        if (std::string value = sign > 1 && sign <= kLongestKey ? dots + std::string(words.substr(sign)) : "";
+            !value.empty() && measure.width(value, font) <= room + kCellPadding / 2)
+            return value;
+    }
     return room < kLeastCut * font.size ? std::string() : elided(measure, words, font, room + 0.01);
 }
 

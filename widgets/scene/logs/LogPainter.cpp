@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/logs/LogPainter.h"
 
+#include "raftcore/story/ClientView.h"
 #include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/logs/ReplacedTag.h"
 
@@ -96,6 +97,15 @@ void LogPainter::drawBlock(const Id& id, const raft::Log& log, double y, const R
     addPart(id, seen);
 }
 
+/// Whether this committed entry is a compare-and-set that has changed nothing.
+static bool isFailedSwap(const raft::Log& log, raft::Index index) {
+    const raft::Command* command = log.at(index).command();
+    if (!command || command->kind != raft::CommandKind::compareAndSet)
+        return false;
+    std::optional<raft::Store> store = raft::storeAfter(log, index - 1);
+    return store && store->apply(*command, index).kind != raft::ResultKind::done;
+}
+
 void LogPainter::drawCell(const raft::ServerState& server, raft::Index index, double y) {
     const Rect whole = geometry_.cellAt(index, y);
     const Rect seen = whole.intersected(geometry_.cells);
@@ -105,10 +115,15 @@ void LogPainter::drawCell(const raft::ServerState& server, raft::Index index, do
     const Id id = entryId(server.id, index);
     cells_.show(id);
     const bool isWhole = seen.width > whole.width - 0.5 && seen.height > whole.height - 0.5;
+    // Its new value would be read as the latest one. In the window, a click tells more.
+    const bool hasFailed = frame_.options.isOfStory &&
+                           entryState(server, frame_.cluster, index) != EntryState::uncommitted &&
+                           isFailedSwap(server.persistent.log, index);
     drawEntry(
         cells_, seen,
         entryFact(frame_.cluster, index, entry, shownState(entryState(server, frame_.cluster, index), frame_.options)),
-        shortCommand(entry), isWhole ? geometry_.fonts : CellFonts());
+        hasFailed ? canvas_.words.say(QT_TRANSLATE_NOOP("text", "cas failed")) : shortCommand(entry),
+        isWhole ? geometry_.fonts : CellFonts());
     addPart(id, seen);
 }
 

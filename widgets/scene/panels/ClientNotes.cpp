@@ -32,6 +32,10 @@ raft::Text refusalOf(const raft::Request& request, const raft::Cluster& cluster)
     return {QT_TRANSLATE_NOOP("text", "refused: ask %1"), {cluster.nameOf(request.hint)}};
 }
 
+bool isFailedSwap(const raft::Request& request) {
+    return request.command->kind == raft::CommandKind::compareAndSet && request.result.kind != raft::ResultKind::done;
+}
+
 raft::Text answerOf(const raft::SeenRequest& seen) {
     const raft::Result& result = seen.request.result;
     const std::string time = wholeMilliseconds(seen.duration);
@@ -46,8 +50,8 @@ raft::Text answerOf(const raft::SeenRequest& seen) {
         return {time == "0" ? QT_TRANSLATE_NOOP("text", "answer: %1, at once")
                             : QT_TRANSLATE_NOOP("text", "answer: %1, after %2 ms"),
                 {value, time}};
-    if (kind == raft::CommandKind::compareAndSet && result.kind != raft::ResultKind::done)
-        return QT_TRANSLATE_NOOP("text", "answer: no match");
+    if (isFailedSwap(seen.request))
+        return QT_TRANSLATE_NOOP("text", "answer: failed");
     return {time == "0" ? QT_TRANSLATE_NOOP("text", "OK at once") : QT_TRANSLATE_NOOP("text", "OK after %1 ms"),
             {time}};
 }
@@ -60,7 +64,8 @@ std::pair<raft::Text, NoteState> newsOfRequest(const raft::SeenRequest& seen, co
                  {time}},
                 NoteState::waiting};
     case raft::RequestStatus::answered:
-        return {answerOf(seen), seen.isOutOfDate ? NoteState::failed : NoteState::answered};
+        return {answerOf(seen),
+                seen.isOutOfDate || isFailedSwap(seen.request) ? NoteState::failed : NoteState::answered};
     case raft::RequestStatus::refused:
         return {refusalOf(seen.request, cluster), NoteState::failed};
     case raft::RequestStatus::unknown:
@@ -98,21 +103,18 @@ ClientNote noteOfRequests(Requests requests, const raft::Cluster& cluster, const
 
 ClientNote noteOfOutage(const raft::Outage& outage, const Words& words) {
     const std::string time = wholeMilliseconds(outage.duration);
-    // Each note has to be understood by somebody who has not seen the one before.
     if (outage.isHandover)
         return {words.say(QT_TRANSLATE_NOOP("text", "handover")),
                 words.say({outage.isOver ? QT_TRANSLATE_NOOP("text", "writes paused for %1 ms")
                                          : QT_TRANSLATE_NOOP("text", "writes are paused"),
                            {time}}),
                 outage.isOver ? NoteState::answered : NoteState::waiting};
-    if (outage.isOver)
-        return {words.say(QT_TRANSLATE_NOOP("text", "writes work again")),
-                words.say({QT_TRANSLATE_NOOP("text", "after %1 ms of outage"), {time}}), NoteState::answered};
-    return {words.say(QT_TRANSLATE_NOOP("text", "writes are stalled")),
-            words.say({time == "0" ? QT_TRANSLATE_NOOP("text", "an outage begins")
-                                   : QT_TRANSLATE_NOOP("text", "%1 ms of outage so far"),
+    return {words.say(QT_TRANSLATE_NOOP("text", "outage for writes")),
+            words.say({outage.isOver ? QT_TRANSLATE_NOOP("text", "over after %1 ms")
+                       : time == "0" ? QT_TRANSLATE_NOOP("text", "begins now")
+                                     : QT_TRANSLATE_NOOP("text", "%1 ms so far"),
                        {time}}),
-            NoteState::failed};
+            outage.isOver ? NoteState::answered : NoteState::failed};
 }
 
 /// As with entries, a dashed outline means that something is still open.

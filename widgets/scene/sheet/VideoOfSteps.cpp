@@ -230,12 +230,15 @@ private:
                 listed = goesOn ? listed : raft::sideBySide(listed, each.brief);
             } else if (each.isAside && step.has(Cut::aside) && !beats_.empty()) {
                 beats_.back().until = std::min(beats_.back().until, each.events - 1);
-            } else if (each.text == text || (step.isReworded && each.text == step.parts.stepDown)) {
+            } else if (each.text == text ||
+                       (step.isReworded && (each.text == step.parts.stepDown || each.text == step.parts.original))) {
                 beats_.push_back(
                     {each.events, {text, {}, earlier}, ends_.at(each.events), std::exchange(isShown, true)});
             } else {
                 beats_.push_back({each.events, {each.text, {}, earlier}, ends_.at(each.events)});
-                before = raft::sideBySide(before, each.text);
+                // The words about a repair would pile up above its outcome.
+                if (each.brief.empty())
+                    before = raft::sideBySide(before, each.text);
                 listed = raft::sideBySide(listed, each.text);
                 if (text.starts_with(each.text))
                     text.erase(0, text.find_first_not_of(' ', each.text.size()));
@@ -245,6 +248,13 @@ private:
             {step.events, {text, step.text.below, step.isReworded ? "" : before}, ends_.at(step.events), isShown});
         step.text.before = std::move(listed);
         told_.push_back(std::move(step));
+    }
+
+    /// Whether the last step is cut because it only says how things stand after a commit.
+    [[nodiscard]] bool endsEarlier() const {
+        return steps_.size() > 1 && steps_[steps_.size() - 2].events > 0 && steps_.back().has(Cut::step) &&
+               steps_.back().parts.isRoutine &&
+               (history_.record(steps_[steps_.size() - 2].events - 1).marks & raft::mark::kCommit) != 0;
     }
 
     /// False for what leads to a step that is cut or unticked. It must not play under the text before that step.
@@ -259,7 +269,7 @@ private:
         const bool isOfEarlier = std::any_of(steps_.begin(), next, [&](const ScriptStep& each) {
             return !each.has(Cut::step) && wayOf(history_.record(event)).first == each.events - 1;
         });
-        return next == steps_.end() || isOfEarlier ||
+        return next == steps_.end() || isOfEarlier || (next + 1 == steps_.end() && endsEarlier()) ||
                (!next->has(Cut::way) && !next->has(Cut::step) &&
                 std::none_of(plan_.unticked.begin(), plan_.unticked.end(), isAhead));
     }
@@ -267,7 +277,7 @@ private:
     /// A video that ends on a commit goes on under that text, until the followers have heard of it.
     void showCommitSpreading() {
         Beat last = beats_.back();
-        if (last.events == 0 || last.events != steps_.back().events ||
+        if (last.events == 0 || last.events != steps_[steps_.size() - (endsEarlier() ? 2 : 1)].events ||
             (history_.record(last.events - 1).marks & raft::mark::kCommit) == 0)
             return;
         for (auto each = firstNewsFrom(news_.events, last.events); each != news_.events.end(); ++each) {
@@ -506,6 +516,18 @@ VideoScript clipOfStep(raft::Timeline& timeline, raft::EventIndex from, raft::Ev
                 news.repeated.insert(wayOf(record));
             return isLeftOver;
         });
+    }
+    // What a deposed leader has sent before would seem to come from a follower.
+    const raft::Cluster start = history.stateAfter(from);
+    for (const raft::InFlight& each : start.inFlight()) {
+        const raft::Message& message = *each.message;
+        const MessageWay way(each.cause, message.to);
+        if (message.kind() != raft::MessageKind::appendEntries || !start.findHost(message.from) ||
+            start.server(message.from).persistent.currentTerm <= message.term || to == from ||
+            wayOf(history.record(to - 1)) == way)
+            continue;
+        news.repeated.insert(way);
+        std::erase_if(news.events, [&](const News& other) { return wayOf(history.record(other.event)) == way; });
     }
     // The cross of a message that was lost just before would seem to be that of this step's message.
     constexpr raft::EventIndex kFarthestLoss = 60;

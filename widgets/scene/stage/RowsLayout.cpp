@@ -191,7 +191,7 @@ double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLay
     constexpr double kBesideFolded = 0.22;
     constexpr double kLeastFair = 0.3;
     // The few arrows of a figure take the room of the empty lanes.
-    constexpr double kLeastInFigure = 0.2;
+    const double leastInFigure = lanes <= 3 ? 0.14 : 0.2;
     constexpr double kMostFair = 0.52;
     constexpr double kMostForLanes = 0.6;
     const double glyph = layout.sizes.glyph;
@@ -201,7 +201,7 @@ double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLay
     };
     const double fair =
         std::clamp(room - (frame.options.isRecording ? 1 : kAtEase) * logs.ample,
-                   widthAt(kTightLane, frame.isFigure() ? kLeastInFigure : kLeastFair), widthAt(kTightLane, kMostFair));
+                   widthAt(kTightLane, frame.isFigure() ? leastInFigure : kLeastFair), widthAt(kTightLane, kMostFair));
     const double wanted = std::clamp(room - logs.ample, fair, widthAt(kAmpleLane, kMostForLanes));
     // Logs that are folded anyway gain little from narrow lanes.
     const bool canBeWhole = room - logs.least >= least;
