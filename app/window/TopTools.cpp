@@ -15,6 +15,13 @@
 
 namespace raftarium {
 
+/// To a user, blocked messages are a broken network too.
+static std::optional<raft::Action> healingOf(const raft::Network& network) {
+    if (!network.hasCuts() && !network.blockades().empty())
+        return raft::action::Unblock{};
+    return raft::action::HealAll{};
+}
+
 void TopTools::makeTools() {
     QAction* partition = commands_.command(tr("Cluster"), tr("Partition"), {Qt::Key_P},
                                            [this] { window_.stages().stageInUse().startPartition(); });
@@ -24,9 +31,9 @@ void TopTools::makeTools() {
     tools_ = {commands_.offer(
                   tr("Stop leader"), QStringLiteral("stopLeader"), [this] { return commands_.stopLeader(); },
                   tr("There is no running leader.")),
-              partition,
-              commands_.offer(tr("Heal all"), QStringLiteral("healAll"),
-                              []() -> std::optional<raft::Action> { return raft::action::HealAll{}; })};
+              partition, commands_.offer(tr("Heal all"), QStringLiteral("healAll"), [this] {
+                  return healingOf(session_.cluster().network());
+              })};
     auto* meaning = new QAction(tr("Log format…"), this);
     meaning->setToolTip(tr("Say what the words in this log mean"));
     connect(meaning, &QAction::triggered, &files_, &FileCommands::explainLog);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/actions/ClientActions.h"
+#include "raftcore/simulation/actions/NetworkActions.h"
 #include "tests/Sizes.h"
 #include "tests/support/window/WindowFixture.h"
 
@@ -472,6 +473,19 @@ TEST_F(PanelsTest, StopLeaderIsDisabledAndSaysWhyWithoutALeader) {
 
     EXPECT_FALSE(stop->isEnabled());
     EXPECT_EQ(stop->toolTip(), "There is no running leader.");
+}
+
+TEST_F(PanelsTest, HealAllLetsBlockedMessagesThroughAgain) {
+    auto* heal = window().findChild<QAction*>("healAll");
+    raft::action::Block block;
+    block.blockade.from = 1;
+    session().act(block);
+
+    ASSERT_TRUE(heal->isEnabled());
+    heal->trigger();
+
+    EXPECT_TRUE(session().cluster().network().blockades().empty());
+    EXPECT_FALSE(heal->isEnabled());
 }
 
 TEST_F(PanelsTest, EveryKeyIsListedOnF1) {
