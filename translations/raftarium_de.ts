@@ -32442,5 +32442,41 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%1 ms so far</source>
         <translation>bisher %1 ms</translation>
     </message>
+    <message>
+        <source>The answers of %2 get lost, so %1 only repeats an earlier entry there.</source>
+        <translation>Die Antworten von %2 gehen verloren, also wiederholt %1 dort nur einen früheren Eintrag.</translation>
+    </message>
+    <message>
+        <source>%1 takes its state from its snapshot.</source>
+        <translation>%1 nimmt seinen Zustand aus seinem Snapshot.</translation>
+    </message>
+    <message>
+        <source>%1 take their states from their snapshots.</source>
+        <translation>%1 nehmen ihren Zustand aus ihren Snapshots.</translation>
+    </message>
+    <message>
+        <source>%1 must learn again how much of its log is committed.</source>
+        <translation>%1 muss neu erfahren, wie viel von seinem Log committet ist.</translation>
+    </message>
+    <message>
+        <source>%1 must learn again how much of their logs is committed.</source>
+        <translation>%1 müssen neu erfahren, wie viel von ihren Logs committet ist.</translation>
+    </message>
+    <message>
+        <source>a client that is sent to the leader</source>
+        <translation>ein Client, der zum Leader geschickt wird</translation>
+    </message>
+    <message>
+        <source>partly blocked</source>
+        <translation>teils blockiert</translation>
+    </message>
+    <message>
+        <source>cannot send</source>
+        <translation>sendet nicht</translation>
+    </message>
+    <message>
+        <source>cannot receive</source>
+        <translation>empfängt nicht</translation>
+    </message>
 </context>
 </TS>

@@ -32410,5 +32410,41 @@ Click to go to the event that wrote it.</source>
         <source>%1 ms so far</source>
         <translation>已持续 %1 ms</translation>
     </message>
+    <message>
+        <source>The answers of %2 get lost, so %1 only repeats an earlier entry there.</source>
+        <translation>%2 的答复丢失了，因此 %1 只是向那里重发更早的条目。</translation>
+    </message>
+    <message>
+        <source>%1 takes its state from its snapshot.</source>
+        <translation>%1 从自己的快照恢复状态。</translation>
+    </message>
+    <message>
+        <source>%1 take their states from their snapshots.</source>
+        <translation>%1 从各自的快照恢复状态。</translation>
+    </message>
+    <message>
+        <source>%1 must learn again how much of its log is committed.</source>
+        <translation>%1 必须重新得知自己的日志有多少已提交。</translation>
+    </message>
+    <message>
+        <source>%1 must learn again how much of their logs is committed.</source>
+        <translation>%1 必须重新得知各自的日志有多少已提交。</translation>
+    </message>
+    <message>
+        <source>a client that is sent to the leader</source>
+        <translation>一个被转给领导者的客户端</translation>
+    </message>
+    <message>
+        <source>partly blocked</source>
+        <translation>部分被拦截</translation>
+    </message>
+    <message>
+        <source>cannot send</source>
+        <translation>无法发送</translation>
+    </message>
+    <message>
+        <source>cannot receive</source>
+        <translation>无法接收</translation>
+    </message>
 </context>
 </TS>

@@ -126,7 +126,7 @@ private:
                                                          inPlacesOf(step.commands, cluster_.server(id).persistent.log)),
                                       missedElection ? nameOf(leader) : ""}});
         else if (telling_.isSound && action_.is<action::Restart>() &&
-                 cluster_.server(id).persistent.log.lastIndex() > 0)
+                 cluster_.server(id).persistent.log.lastIndex() > cluster_.server(id).persistent.log.baseIndex())
             addSentences(step.text, kKeptOnDisk);
         const auto isStopped = [](const Host& host) { return host.stopped; };
         if (step.commands.empty() && action_.is<action::Resume>() && cluster_.server(id).commitIndex > 0 &&

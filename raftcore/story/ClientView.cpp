@@ -62,7 +62,9 @@ bool ClientView::hasWaitingWrite(const Cluster& cluster) const {
 void ClientView::followOutages(const Event& event, const Cluster& after, bool wasWorking, bool isWorking) {
     const EventIndex events = after.eventCount();
     if (event.action && !event.action->is<action::Submit, action::Read>()) {
-        changes_.push_back(event.record.index);
+        // Of several repairs at one moment, the first can end the outage.
+        if (outages_.empty() || outages_.back().last == kNoEvent || outages_.back().end < event.record.time)
+            changes_.push_back(event.record.index);
         // Shutting the old leader down is what a handover is for.
         const auto* stop = event.action->as<action::Stop>();
         if (!outages_.empty() && outages_.back().last == kNoEvent && !(stop && stop->server == outages_.back().leaving))

@@ -248,6 +248,27 @@ Index Commands::duplicateOf(const Telling& telling, const IndexedEntry& command)
     return 0;
 }
 
+/// A follower that hears the leader would be expected to get this entry. Empty if none is held up by a lost answer.
+static Text unconfirmedText(const Telling& telling, Index index) {
+    const Cluster& cluster = telling.cluster;
+    const ServerState& leader = telling.state();
+    const Options& options = cluster.options();
+    if (options.entriesPerMessage > 1 || options.pipelining > 0 || options.batching)
+        return {};
+    ServerSet held;
+    for (const Host& host : cluster.hosts()) {
+        const Progress* peer = leader.progressOf(host.id());
+        if (peer && host.id() != leader.id && host.isActive() && peer->nextIndex < index &&
+            explaining::passes(cluster, MessageKind::appendEntries, leader.id, host.id()) &&
+            !explaining::passes(cluster, MessageKind::appendEntriesReply, host.id(), leader.id))
+            held.insert(host.id());
+    }
+    if (held.empty())
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "The answers of %2 get lost, so %1 only repeats an earlier entry there."),
+            {telling.name(), serverNames(held, cluster)}};
+}
+
 void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, Open& open) {
     constexpr std::size_t kNamedOfLoad = 3;
     const Cluster& cluster = telling.cluster;
@@ -279,7 +300,8 @@ void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, 
         open.awaited = shortfall.source == kReachesOnly ? reached : ServerSet();
         addSentences(text, {open.awaited.empty() ? kOnlyAppends : kCopiesOnlyTo,
                             {telling.name(), serverNames(open.awaited, cluster)}});
-        addSentences(text, shortfall);
+        const Text unconfirmed = shortfall.source == kHearsOnly ? unconfirmedText(telling, command.index) : Text();
+        addSentences(text, unconfirmed.empty() ? shortfall : unconfirmed);
         addSentences(text,
                      uncountedText(open.awaited.intersection(cluster.server(id).configuration.learners), cluster));
     } else if (open.sameAs = isByHand ? duplicateOf(telling, command) : 0; open.sameAs != 0) {

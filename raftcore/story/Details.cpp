@@ -2,6 +2,7 @@
 #include "raftcore/story/Details.h"
 
 #include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/ActionSteps.h"
 
 #include <algorithm>
 
@@ -208,9 +209,7 @@ void Details::noteAction(const Telling& telling) {
         told_.erase(std::unique(told_.begin(), told_.end()), told_.end());
     }
     if (event.action->is<action::Restart>() && telling.state().persistent.log.baseIndex() > 0)
-        addSentences(
-            step->text,
-            textOf(QT_TRANSLATE_NOOP("text", "%1 takes its state and the list of voters from its snapshot."), telling));
+        addSentences(step->text, textOf(kStartsFromSnapshot, telling));
 }
 
 bool Details::tellArrival(const Telling& telling) {

@@ -184,7 +184,7 @@ void Followers::followRestart(const Telling& telling) {
     const ServerState& state = telling.state();
     Index& applied = pasts_[state.id].applied;
     const bool isRestart = telling.event.action && telling.event.action->is<action::Restart>();
-    if (isRestart && knownLeader(cluster) != 0 && telling.isSound && applied > 0 &&
+    if (isRestart && knownLeader(cluster) != 0 && telling.isSound && applied > state.persistent.log.baseIndex() &&
         applied == state.persistent.log.lastIndex() && endAlike(state.persistent.log, cluster.committed()) &&
         !std::exchange(isRestartFollowed_, true))
         restarted_ = state.id;

@@ -430,7 +430,8 @@ void Narrator::observeAction(const Telling& telling) {
         return;
     if (!joined.empty() && telling.event.action->is<action::Partition>())
         step->text = {kJoinsSides, {serverNames(joined, telling.cluster)}};
-    else if (splitsInTwo(step->text) && wasDivided)
+    // It takes a click for each server to make one partition, while the clock stands still.
+    else if (splitsInTwo(step->text) && wasDivided && sidesBefore_.size() > 1)
         step->text.source = kNowCutsOff;
     // The sides are those of an earlier moment if this action has changed no link.
     if (telling.event.action->is<action::Partition>() && changedAt_ == telling.event.record.time)

@@ -270,11 +270,19 @@ static double drawNote(scene::Sketch& sketch, const raft::Text& note, const scen
 
 /// Draws what has changed for the clients since they were in the state `before`, and updates that. Returns where it
 /// ends.
-static double drawClientNews(scene::Sketch& sketch, ExportSource& source, raft::ClientFacts& before, bool isLast,
-                             const scene::Rect& column) {
+static double drawClientNews(scene::Sketch& sketch, ExportSource& source, raft::ClientFacts& before,
+                             const std::string& text, bool isLast, const scene::Rect& column) {
     constexpr std::size_t kMostNotes = 3;
     const raft::ClientFacts now = source.clientFacts().value_or(raft::ClientFacts());
-    raft::ClientFacts news = scene::newsSince(std::exchange(before, now), now);
+    raft::ClientFacts news = scene::newsSince(before, now);
+    // The answer to a request that nobody has heard of would be taken for that of the request in the text.
+    std::erase_if(news.requests, [&](const raft::SeenRequest& each) {
+        const raft::Request& request = each.request;
+        const auto isIt = [&request](const raft::SeenRequest& old) { return old.request.id == request.id; };
+        return request.status == raft::RequestStatus::answered && std::ranges::none_of(before.requests, isIt) &&
+               !text.contains(pictureWords().say({"%1", {raft::story::commandNames({{0, {0, request.command}}})}}));
+    });
+    before = now;
     if (isLast && now.outage && !now.outage->isOver)
         news.outage = now.outage;
     // A handover needs one note, and the picture has a box for a read or a refusal.
@@ -329,7 +337,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         const auto lines = scene::wrapped(pictureMeasure(), text, font, look.size.width - 2 * kPanelGap, text.size());
         double y = sketch.lines({corner.x + kPanelGap, corner.y + height}, lines, font, look.theme.ink, 1.3 * font.size,
                                 font.size);
-        y = drawClientNews(sketch, source, clients, i + 1 == moments->size(),
+        y = drawClientNews(sketch, source, clients, each.text, i + 1 == moments->size(),
                            {corner.x + kPanelGap, y, look.size.width - 2 * kPanelGap, 0});
         bottom = std::max(bottom, y + 1.5 * kPanelGap);
         places.push_back(

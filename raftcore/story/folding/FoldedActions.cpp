@@ -76,9 +76,32 @@ Steps withShutdownsAsOne(const Steps& steps, const Cluster& names, const IsPinne
 
 /// Whether an aside is about the one server that restarts, and not about the cluster.
 bool isOfOneRestart(const Text& aside) {
-    constexpr std::array kSentences{kKeepsHigherTerm,  kLedBefore,       kIsFollowerNow,   kIsVoterUnaware,
-                                    kIsLearnerUnaware, kHasMissedChange, kTimerBeginsAgain};
+    constexpr std::array kSentences{kKeepsHigherTerm,  kLedBefore,       kIsFollowerNow,    kIsVoterUnaware,
+                                    kIsLearnerUnaware, kHasMissedChange, kTimerBeginsAgain, kStartsFromSnapshot};
     return tellsWhatIsKept(aside) || std::count(kSentences.begin(), kSentences.end(), aside.source) > 0;
+}
+
+/// What servers that restart together begin with. A snapshot is known to be committed, but a log is not.
+Text keptByDisksText(StepRun run, const Cluster& names) {
+    ServerSet restored;
+    for (const StoryStep& step : run) {
+        if (says(step.text, kStartsFromSnapshot))
+            restored.insert(step.servers.front());
+    }
+    if (restored.empty())
+        return QT_TRANSLATE_NOOP(
+            "text", "Their disks have kept term, vote and log. They must learn again how much of it is committed.");
+    const ServerSet others = serversOf(unionOf(run, Kind::action)).without(restored);
+    Text text = counted(restored.size(), QT_TRANSLATE_NOOP("text", "%1 takes its state from its snapshot."),
+                        QT_TRANSLATE_NOOP("text", "%1 take their states from their snapshots."),
+                        {serverNames(restored, names)});
+    if (!others.empty())
+        addSentences(text,
+                     counted(others.size(),
+                             QT_TRANSLATE_NOOP("text", "%1 must learn again how much of its log is committed."),
+                             QT_TRANSLATE_NOOP("text", "%1 must learn again how much of their logs is committed."),
+                             {serverNames(others, names)}));
+    return text;
 }
 
 /// Crashes, pauses or restarts that follow each other quickly are one step.
@@ -108,11 +131,7 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned&
         if (!all.commands.empty())
             addSentences(all.text, lacksOf(run));
         else if (firstCommit != steps.end() && firstCommit->event < all.event)
-            addSentences(
-                all.text,
-                QT_TRANSLATE_NOOP(
-                    "text",
-                    "Their disks have kept term, vote and log. They must learn again how much of it is committed."));
+            addSentences(all.text, keptByDisksText(run, names));
         // The first aside of a restart is about that one server.
         const std::vector<Text>& asides = run.back().text.next;
         for (std::size_t i = 0; i < asides.size(); ++i) {
@@ -227,7 +246,7 @@ Steps withMovedPartitions(const Steps& steps, const IsPinned& isPinned) {
     };
     return mergedRuns(steps, continues, [](StepRun run) {
         StoryStep moved = run.back();
-        if (splitsInTwo(moved.text))
+        if (splitsInTwo(moved.text) && !splitsInTwo(run.front().text))
             moved.text.source = kNowCutsOff;
         return moved;
     });

@@ -67,8 +67,8 @@ static bool tellsInheritance(const Text& aside) {
 Text briefTextOf(const StoryStep& step) {
     Text text = step.text;
     std::erase_if(text.next, [](const Text& each) { return tellsInheritance(each) || each.source == kFallsShort; });
-    // That several can crash at once is rather the point than an aside.
-    const bool isOfSeveral = text.source == kSeveralCrash;
+    // That several can crash at once, or that a half is enough, is rather the point than an aside.
+    const bool isOfSeveral = text.source == kSeveralCrash || text.source == kSplitsInHalves;
     std::erase_if(text.next,
                   [isOfSeveral, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
                       return ((tellsMajorityKept(each) || each.source == kCanStillElect) && !isOfSeveral) ||
@@ -238,11 +238,12 @@ Text shortestTextOf(const StoryStep& step) {
         return {};
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
     for (const Text& each : step.text.next) {
-        if (tellsUncounted(each) || each.source == kBackInTime || each.source == kBackTooLate ||
-            each.source == kIsStillCutOff || each.source == kFirstLearner || each.source == kFirstLearners ||
-            each.source == kBeginsJointInShort || each.source == kHasNoAnswer || each.source == kHeldUnknown ||
-            each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm || each.source == kOneRejoins ||
-            each.source == kSeveralRejoin || each.source == kIsOnlyLearner || each.source == kIsLearnerUnaware)
+        if (tellsUncounted(each) || (text.source == kSplitsInHalves && tellsMajorityKept(each)) ||
+            each.source == kBackInTime || each.source == kBackTooLate || each.source == kIsStillCutOff ||
+            each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort ||
+            each.source == kHasNoAnswer || each.source == kHeldUnknown || each.source == kCatchesUpFirst ||
+            each.source == kKeepsHigherTerm || each.source == kOneRejoins || each.source == kSeveralRejoin ||
+            each.source == kIsOnlyLearner || each.source == kIsLearnerUnaware)
             addSentences(text, each);
     }
     return text;

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <set>
 
 // A title names what was done and what came of it, and draws no lesson. The same run can teach many, and only its
 // author knows which one is meant.
@@ -62,10 +63,19 @@ static Text titleOfAction(const Action& action) {
     return {};
 }
 
-static bool hasDifferentPartitions(const std::vector<Action>& actions) {
+/// Several clicks at one moment make one partition.
+static bool hasDifferentPartitions(const std::vector<Action>& actions, const std::vector<StoryStep>& steps) {
     const auto first = std::find_if(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Partition>));
-    return std::any_of(first, actions.end(),
-                       [&first](const Action& each) { return each.is<action::Partition>() && each != *first; });
+    std::set<Time> moments;
+    for (const StoryStep& step : steps) {
+        const Text& text = step.text;
+        if (story::splitsInTwo(text) || text.source == story::kNowCutsOff || text.source == story::kSplitsIntoGroups ||
+            text.source == story::kJoinsSides)
+            moments.insert(step.time);
+    }
+    return moments.size() > 1 && std::any_of(first, actions.end(), [&first](const Action& each) {
+               return each.is<action::Partition>() && each != *first;
+           });
 }
 
 namespace {
@@ -128,7 +138,7 @@ static std::vector<Action> withoutShutdowns(std::vector<Action> actions, const s
 }
 
 /// The kinds of these actions, in their order: "a partition", "2 crashes".
-static std::vector<std::string> kindsOf(const std::vector<Action>& actions) {
+static std::vector<std::string> kindsOf(const std::vector<Action>& actions, const std::vector<StoryStep>& steps) {
     // A timeout at the start only chooses the first leader.
     const auto first = std::find_if_not(actions.begin(), actions.end(), isOf<action::Timeout>);
     std::vector<std::string> kinds;
@@ -137,7 +147,7 @@ static std::vector<std::string> kindsOf(const std::vector<Action>& actions) {
             if (!isOfKind(*each) || std::any_of(first, each, isOfKind))
                 continue;
             const auto count = static_cast<std::size_t>(std::count_if(each, actions.end(), isOfKind));
-            if (each->is<action::Partition>() && hasDifferentPartitions(actions))
+            if (each->is<action::Partition>() && hasDifferentPartitions(actions, steps))
                 kinds.push_back(asWords(QT_TRANSLATE_NOOP("text", "changing partitions")));
             else
                 kinds.push_back(count > 1 && several ? number(count) + asWords(several) : asWords(one));
@@ -162,7 +172,10 @@ static std::string troubleOfClients(const std::vector<StoryStep>& steps) {
         return asWords(QT_TRANSLATE_NOOP("text", "a lost write"));
     if (tells(steps, story::kUnansweredIsKept) || tells(steps, story::kUnansweredAreKept))
         return asWords(QT_TRANSLATE_NOOP("text", "a write that survives without an answer"));
-    return std::ranges::any_of(steps, isStuck) ? asWords(QT_TRANSLATE_NOOP("text", "a stalled write")) : "";
+    if (std::ranges::any_of(steps, isStuck))
+        return asWords(QT_TRANSLATE_NOOP("text", "a stalled write"));
+    return tells(steps, story::kRedirects) ? asWords(QT_TRANSLATE_NOOP("text", "a client that is sent to the leader"))
+                                           : "";
 }
 
 /// What has come of the actions, in a few words; empty if nothing stands out.
@@ -196,9 +209,12 @@ Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
     // The stale read is named as what has come of the others.
     if (broken != steps.end())
         std::erase_if(done, isRead);
-    std::vector<std::string> words = kindsOf(done);
     const std::string trouble = troubleOfClients(steps);
-    if (words.empty() && broken == steps.end())
+    // A forced timeout is only how the author has brought that about.
+    if (!trouble.empty())
+        std::erase_if(done, isOf<action::Timeout>);
+    std::vector<std::string> words = kindsOf(done, steps);
+    if (words.empty() && trouble.empty())
         return {};
     if (tells(steps, story::kTransferTimesOut) && !tells(steps, story::kTakesOverLate))
         std::ranges::replace(words, asWords(kHandover), asWords(QT_TRANSLATE_NOOP("text", "a failed handover")));

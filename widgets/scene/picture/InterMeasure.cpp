@@ -159,10 +159,10 @@ static std::size_t lineEnd(const TextMeasure& measure, std::string_view text, Fo
             break;
         wordBefore = std::exchange(end, next);
     }
-    // "term 2", "index 1" and "50 ms" stay together.
+    // "term 2", "index 1", "entry 3" and "50 ms" stay together.
     const std::string_view word = near.substr(wordBefore, end - wordBefore);
-    if ((word == " term" || word == " index" || word == " Term" || word == " Index") && wordBefore > 0 &&
-        near.find_first_of("0123456789", end) == end + 1)
+    if ((word == " term" || word == " index" || word == " entry" || word == " Term" || word == " Index") &&
+        wordBefore > 0 && near.find_first_of("0123456789", end) == end + 1)
         return wordBefore;
     const bool isNumber = word.size() > 1 && word.back() >= '0' && word.back() <= '9';
     if (isNumber && wordBefore > 0 && near.substr(end).starts_with(" ms"))

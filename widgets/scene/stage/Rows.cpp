@@ -60,6 +60,8 @@ public:
                 drawAnswer(fact.id, y);
             if (frame_.isFigure() && rows_.labels.width <= 0 && needsRoleWords(fact))
                 drawRoleWords(fact, y);
+            if (frame_.options.isOfStory && fact.health != Health::stopped)
+                drawBlockade(fact, layout_.seats[row].center);
         }
         if (const raft::Request* request = requestToShow(frame_))
             drawRequest(*request);
@@ -274,6 +276,34 @@ private:
         const Rect place{rows_.labels.x - 4, disc.y - height / 2, rows_.labels.width, height};
         if (logs_.isBoard())
             addPart({Subject::term, fact.id, 0, 0}, place);
+    }
+
+    /// The words at the foot are far from a server whose messages are blocked, and it would look healthy.
+    void drawBlockade(const ServerFact& fact, Point disc) {
+        const std::vector<raft::Blockade>& all = frame_.cluster.network().blockades();
+        const auto found = std::ranges::find_if(all, [&fact](const raft::Blockade& each) {
+            return (each.from == fact.id && each.to == 0) || (each.to == fact.id && each.from == 0);
+        });
+        if (found == all.end())
+            return;
+        const char* words = found->message   ? QT_TRANSLATE_NOOP("text", "partly blocked")
+                            : found->to == 0 ? QT_TRANSLATE_NOOP("text", "cannot send")
+                                             : QT_TRANSLATE_NOOP("text", "cannot receive");
+        const std::vector<Badge> badges{{BadgeKind::blocked, canvas_.words.say(words)}};
+        const double reach = 0.7 * plain_.size;
+        const raft::Request* request = requestToShow(frame_);
+        // Where something else stands behind the log, the words at the foot have to do.
+        if (rows_.indexes.width > 0 || !badgesOf(fact, canvas_.words).empty() ||
+            (frame_.isFigure() && needsRoleWords(fact)) || (request && request->server == fact.id))
+            return;
+        const raft::Index last = frame_.cluster.server(fact.id).persistent.log.lastIndex();
+        const double left = (last > 0 ? geometry_.indexToX(last + 1) : geometry_.cells.x) + reach;
+        top_.show({Subject::condition, fact.id, 0, 0});
+        for (const double text : {plain_.size, 0.0}) {
+            if (const Size size = badgesSize(badges, reach, text, canvas_.measure);
+                left + size.width <= canvas_.size.width)
+                return drawBadges(top_, badges, {left, disc.y - size.height / 2, size.width, size.height}, reach, text);
+        }
     }
 
     [[nodiscard]] bool hasVoteLine() const {
@@ -576,7 +606,13 @@ private:
 
     /// At the right end of the foot, as much as there is room for behind `from`.
     void drawEntryKey(double from) {
-        const raft::Log& log = logs_.longest();
+        // The longest log can be all snapshot.
+        const auto holder = std::ranges::find_if(logs_.servers, [](const auto& server) {
+            return server->persistent.log.has(server->persistent.log.lastIndex());
+        });
+        const raft::Log& longest = logs_.longest();
+        const raft::Log& log =
+            longest.has(longest.lastIndex()) || holder == logs_.servers.end() ? longest : (*holder)->persistent.log;
         const double sample = 1.25 * plain_.size;
         Point at{rows_.foot.right(), rows_.foot.center().y};
         if (!needsEntryKey(frame_) || !log.has(log.baseIndex() + 1))
