@@ -32478,5 +32478,13 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>cannot receive</source>
         <translation>empfängt nicht</translation>
     </message>
+    <message>
+        <source>%1 asks for votes, but hears too few answers.</source>
+        <translation>%1 bittet um Stimmen, hört aber zu wenige Antworten.</translation>
+    </message>
+    <message>
+        <source>servers that catch up</source>
+        <translation>Server, die aufholen</translation>
+    </message>
 </context>
 </TS>

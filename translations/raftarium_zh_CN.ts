@@ -32446,5 +32446,13 @@ Click to go to the event that wrote it.</source>
         <source>cannot receive</source>
         <translation>无法接收</translation>
     </message>
+    <message>
+        <source>%1 asks for votes, but hears too few answers.</source>
+        <translation>%1 请求投票，但收到的答复太少。</translation>
+    </message>
+    <message>
+        <source>servers that catch up</source>
+        <translation>多台服务器追赶进度</translation>
+    </message>
 </context>
 </TS>

@@ -119,7 +119,7 @@ void ClientView::addRequests(const Event& event, const Cluster& after) {
 }
 
 /// Applying an entry is an event of its own, but takes no time. Nobody would understand why a client still waits in the
-/// picture of its commit. The answer to a read has a step of its own.
+/// picture of its commit.
 void ClientView::addAnswersOfCommit(Cluster future) {
     constexpr EventIndex kMostEvents = 64;
     const EventIndex commit = future.eventCount();
@@ -128,8 +128,7 @@ void ClientView::addAnswersOfCommit(Cluster future) {
         future.step(&event, Extent::withoutChanges);
         for (const Request& request : event.requests) {
             const auto traced = requests_.find(request.id);
-            if (traced != requests_.end() && traced->second.index > 0 && request.status == RequestStatus::answered &&
-                !traced->second.answer)
+            if (traced != requests_.end() && request.status == RequestStatus::answered && !traced->second.answer)
                 std::tie(traced->second.answer, traced->second.committedAfter) = std::pair(request, commit);
         }
     }

@@ -65,8 +65,14 @@ static void tellCandidateCrash(const Telling& telling, const ServerSet& votes, T
     ServerSet late;
     for (const Host& host : telling.cluster.hosts()) {
         const PersistentState& voter = host.server.state().persistent;
+        const auto isVote = [&](const InFlight& each) {
+            return each.message->kind() == MessageKind::requestVoteReply && each.message->from == host.id() &&
+                   each.message->to == candidate.id && each.fate == LossReason::none;
+        };
+        // A vote that was lost would not have come at any time.
+        const bool isComing = !host.held.empty() || std::ranges::any_of(telling.cluster.inFlight(), isVote);
         if (voter.votedFor == candidate.id && voter.currentTerm == candidate.persistent.currentTerm &&
-            !votes.contains(host.id()))
+            !votes.contains(host.id()) && isComing)
             late.insert(host.id());
     }
     std::vector<Text> asides;

@@ -275,11 +275,12 @@ static double drawClientNews(scene::Sketch& sketch, ExportSource& source, raft::
     constexpr std::size_t kMostNotes = 3;
     const raft::ClientFacts now = source.clientFacts().value_or(raft::ClientFacts());
     raft::ClientFacts news = scene::newsSince(before, now);
-    // The answer to a request that nobody has heard of would be taken for that of the request in the text.
+    // The answer to a write that nobody has heard of would be taken for that of the request in the text.
     std::erase_if(news.requests, [&](const raft::SeenRequest& each) {
         const raft::Request& request = each.request;
         const auto isIt = [&request](const raft::SeenRequest& old) { return old.request.id == request.id; };
-        return request.status == raft::RequestStatus::answered && std::ranges::none_of(before.requests, isIt) &&
+        return request.status == raft::RequestStatus::answered && request.command->kind != raft::CommandKind::get &&
+               std::ranges::none_of(before.requests, isIt) &&
                !text.contains(pictureWords().say({"%1", {raft::story::commandNames({{0, {0, request.command}}})}}));
     });
     before = now;
@@ -288,7 +289,8 @@ static double drawClientNews(scene::Sketch& sketch, ExportSource& source, raft::
     // A handover needs one note, and the picture has a box for a read or a refusal.
     else if (news.outage && news.outage->isHandover && !news.outage->isOver)
         news.outage.reset();
-    if (const raft::Request* boxed = scene::requestToShow(source.maker().frame()))
+    if (const raft::Request* boxed = scene::requestToShow(source.maker().frame());
+        boxed && boxed->status != raft::RequestStatus::waiting)
         std::erase_if(news.requests, [boxed](const raft::SeenRequest& each) { return each.request.id == boxed->id; });
     const scene::ClientNotes notes = scene::clientNotes(news, source.timeline().present(), kMostNotes, pictureWords());
     return notes.empty() ? column.y : scene::drawClientList(sketch, notes, column.moved({0, kPanelGap / 2}));

@@ -72,15 +72,33 @@ StoryStep commandsAsOne(StepRun run, const Cluster& names) {
     return all;
 }
 
-/// That is so where there are few of them, and nobody does anything else.
+bool isLoggedRead(const StoryStep& step) {
+    return step.commands.size() == 1 && step.commands.front().entry.command()->kind == CommandKind::get;
+}
+
+/// That is so where there are few writes, and nobody does anything else but read.
 bool isAboutCommands(const Steps& steps) {
     constexpr std::ptrdiff_t kMostCommands = 5;
     return std::none_of(steps.begin(), steps.end(), [](const StoryStep& each) { return each.kind == Kind::action; }) &&
-           std::count_if(steps.begin(), steps.end(), isArrival) <= kMostCommands;
+           std::ranges::count_if(steps, [](const StoryStep& each) { return isArrival(each) && !isLoggedRead(each); }) <=
+               kMostCommands;
 }
 
-bool isLoggedRead(const StoryStep& step) {
-    return step.commands.size() == 1 && step.commands.front().entry.command()->kind == CommandKind::get;
+/// People act as soon as they read of a commit, which is just before its answer. The answer is told first all the same.
+void answerAtCommit(Steps& steps) {
+    for (auto commit = steps.begin(); commit != steps.end(); ++commit) {
+        if (commit->kind != Kind::committed || !isLoggedRead(*commit))
+            continue;
+        const auto answer = std::find_if(commit, steps.end(), [&commit](const StoryStep& each) {
+            return each.time != commit->time || says(each.text, kReadThroughLog);
+        });
+        if (answer == steps.end() || answer->time != commit->time ||
+            std::none_of(commit, answer,
+                         [](const StoryStep& each) { return each.isAction() || each.kind == Kind::read; }))
+            continue;
+        answer->event = commit->event;
+        std::rotate(std::next(commit), answer, std::next(answer));
+    }
 }
 
 /// Merges commands with their commits, as far as none of them is left open. One after the other, they merge unless they
@@ -543,6 +561,7 @@ bool isAboutSearch(const std::vector<StoryStep>& steps) {
 std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, const IsPinned& isPinned) {
     keepFewBlockades(steps);
     awaitCopies(steps, isPinned);
+    answerAtCommit(steps);
     const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
     if (!std::all_of(steps.begin(), steps.end(), isMinor))
         std::erase_if(steps, isMinor);

@@ -62,6 +62,9 @@ static int importanceOf(const StoryStep& step) {
         return importanceOf(Kind::mistake);
     if (says(step.text, kAbsentVoteCounts) || says(step.text, kTermIsTaken) || tellsOvertakenMessage(step.text))
         return importanceOf(Kind::mistake);
+    // In the text of a later picture, it would seem to be about the change that goes on there.
+    if (std::ranges::any_of(step.text.next, isChangeRefusal))
+        return importanceOf(Kind::stuck);
     if (step.text.source == kTakesOver)
         return importanceOf(Kind::read);
     // Such a rule is at work only because somebody has set it up.

@@ -273,7 +273,9 @@ bool losesRareAside(const StoryStep& step) {
 Text shortFailureOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
     if (text.source == kCannotWin)
-        text.source = QT_TRANSLATE_NOOP("text", "%1 asks for votes, but reaches no majority.");
+        text.source = says(step.text, kHearsOnly)
+                          ? QT_TRANSLATE_NOOP("text", "%1 asks for votes, but hears too few answers.")
+                          : QT_TRANSLATE_NOOP("text", "%1 asks for votes, but reaches no majority.");
     return text;
 }
 

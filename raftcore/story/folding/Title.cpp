@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/Folding.h"
@@ -101,11 +102,15 @@ bool isOf(const Action& action) {
     return action.is<Kinds...>();
 }
 
+bool isChangeOfMembers(const Action& action) {
+    return action.is<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote>();
+}
+
 constexpr const char* kHandover = QT_TRANSLATE_NOOP("text", "a handover");
 
 constexpr auto kKindWords = std::to_array<KindWords>({
-    {isOf<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote>,
-     QT_TRANSLATE_NOOP("text", "a change of members"), QT_TRANSLATE_NOOP("text", " changes of members")},
+    {isChangeOfMembers, QT_TRANSLATE_NOOP("text", "a change of members"),
+     QT_TRANSLATE_NOOP("text", " changes of members")},
     {isOf<action::TakeSnapshot>, QT_TRANSLATE_NOOP("text", "a snapshot"), QT_TRANSLATE_NOOP("text", " snapshots")},
     {isOf<action::Transfer>, kHandover, QT_TRANSLATE_NOOP("text", " handovers")},
     // It can take several actions to make one partition, so their number says nothing.
@@ -141,12 +146,16 @@ static std::vector<Action> withoutShutdowns(std::vector<Action> actions, const s
 static std::vector<std::string> kindsOf(const std::vector<Action>& actions, const std::vector<StoryStep>& steps) {
     // A timeout at the start only chooses the first leader.
     const auto first = std::find_if_not(actions.begin(), actions.end(), isOf<action::Timeout>);
+    const auto refusedChanges =
+        static_cast<std::size_t>(std::ranges::count_if(steps, story::isChangeRefusal, &StoryStep::text));
     std::vector<std::string> kinds;
     for (auto each = first; each != actions.end(); ++each) {
         for (const auto& [isOfKind, one, several] : kKindWords) {
             if (!isOfKind(*each) || std::any_of(first, each, isOfKind))
                 continue;
-            const auto count = static_cast<std::size_t>(std::count_if(each, actions.end(), isOfKind));
+            auto count = static_cast<std::size_t>(std::count_if(each, actions.end(), isOfKind));
+            if (isChangeOfMembers(*each))
+                count -= std::min(count, refusedChanges);
             if (each->is<action::Partition>() && hasDifferentPartitions(actions, steps))
                 kinds.push_back(asWords(QT_TRANSLATE_NOOP("text", "changing partitions")));
             else
@@ -189,8 +198,9 @@ static std::string outcomeOf(const std::vector<StoryStep>& steps) {
                                   : QT_TRANSLATE_NOOP("text", "new elections"));
     if (tells(steps, story::kCannotCommit))
         return asWords(QT_TRANSLATE_NOOP("text", "a lost majority"));
-    if (count(StoryKind::caughtUp) > 0)
-        return asWords(QT_TRANSLATE_NOOP("text", "a catch-up"));
+    if (const auto repaired = count(StoryKind::caughtUp); repaired > 0)
+        return asWords(repaired == 1 ? QT_TRANSLATE_NOOP("text", "a catch-up")
+                                     : QT_TRANSLATE_NOOP("text", "servers that catch up"));
     return isAboutApplyingAgain(steps) ? asWords(QT_TRANSLATE_NOOP("text", "a restart")) : "";
 }
 

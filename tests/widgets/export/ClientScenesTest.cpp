@@ -35,6 +35,7 @@ protected:
         Slideshow show(settings_, {1280, 720});
         EXPECT_TRUE(show.add(run_, true, always));
         std::vector<scene::Sheet> all;
+        all.reserve(show.slides().size());
         for (std::size_t i = 0; i < show.slides().size(); ++i)
             all.push_back(show.still(i).sheet);
         return all;

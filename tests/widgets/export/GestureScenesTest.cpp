@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/history/scenario/Recording.h"
+#include "tests/support/scene/PictureChecks.h"
 #include "tests/widgets/export/ActedScenes.h"
 
 // Scenes with several actions at one moment, or with a fault that leaves its server running.
@@ -42,6 +43,52 @@ TEST_F(GestureScenes, APanelHasNoAnswerToAWriteThatItDoesNotName) {
     open(raft::withStory(run_, choice));
     EXPECT_FALSE(has(wordsOfFigure(), "OK after"));
     EXPECT_EQ(source_->title(), "Raft, step by step: a client that is sent to the leader");
+}
+
+TEST_F(GestureScenes, AReadsAnswerComesBeforeARequestOfTheSameMoment) {
+    act(write(300, "get a") + R"(, {"when": {"committed": 1}, "do": "submit", "server": 3, "command": "get b"})", 40);
+    EXPECT_EQ(stepWith("that a has no value").moment.events, history().actions().back().event);
+    EXPECT_FALSE(has(texts(), "get b")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(wordsOfFigure(), "answer: no value"));
+}
+
+TEST_F(GestureScenes, TwoWritesAmongReadsKeepTheirOwnSteps) {
+    act(write(340, "x=10") + ", " + write(490, "get x") + ", " + write(600, "get x") + ", " + write(700, "x=7") + ", " +
+            write(800, "x=8") + ", " + write(935, "get x"),
+        143);
+    EXPECT_TRUE(has(texts(), "A client sends x=8 to S3, and it is committed.")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(GestureScenes, ARefusedChangeHasItsOwnSlideAndIsNotCounted) {
+    act(R"({"at": 300, "do": "addServer", "server": 4, "voting": true},
+           {"at": 340, "do": "addServer", "server": 5, "voting": true},
+           {"at": 700, "do": "addServer", "server": 5, "voting": true}, )" +
+            write(1'100, "x=1"),
+        220, 3, R"({"jointConsensus": true})");
+    EXPECT_TRUE(stepWith("refuses the change").text.ends_with("is not finished.")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(source_->title().contains("2 changes of members")) << source_->title();
+}
+
+TEST_F(GestureScenes, VotesThatWereBlockedAreNotSaidToComeLate) {
+    act(R"({"at": 300, "do": "block", "to": 1}, {"at": 400, "do": "timeout", "server": 1},
+           {"at": 450, "do": "stop", "server": 1})",
+        60);
+    EXPECT_TRUE(has(texts(), "It was a candidate")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "too late"));
+}
+
+TEST_F(GestureScenes, ASlideShrinksACommandBeforeItCutsIt) {
+    act(write(300, "region=eu") + R"(, {"at": 400, "do": "addServer", "server": 2, "voting": true},
+           {"at": 900, "do": "addServer", "server": 3, "voting": true}, )" +
+            write(1'400, "x=1"),
+        140, 1, R"({"jointConsensus": true})");
+    const scene::SheetLook look = source_->videoLook(gif(), {1280, 720}, {scene::Part::stage, scene::Part::sentence});
+    const scene::Sheet slide = source_->slide(steps().back().moment, look, {}, {});
+    Texts written;
+    for (const scene::Primitive* each :
+         scene::textsOf(slide.find(scene::Part::stage)->picture, [](scene::LayerKind) { return true; }))
+        written.push_back(std::get<scene::Text>(each->shape).text);
+    EXPECT_EQ(std::ranges::count(written, "region=eu"), 3) << raft::listOf(written);
 }
 
 } // namespace raftarium

@@ -89,6 +89,10 @@ public:
         const double steady = room(leastFolded > 0) / static_cast<double>(std::max<raft::Index>(1, keptColumns));
         if (kept_.servers > 0 && geometry_.columns <= kept_.entries && steady >= least_) {
             set(leastFolded, std::min(wide(), steady));
+            // Smaller letters are better than a command that is cut.
+            if (steady < commands_)
+                geometry_.fonts.command = std::max(std::min(fonts_.command, geometry_.texts.least),
+                                                   std::floor(fonts_.command * steady / commands_));
             return;
         }
         if (fits(leastFolded))

@@ -127,16 +127,23 @@ const raft::Request* requestToShow(const Frame& frame) {
     const auto& all = frame.cluster.requests();
     if (!(frame.options.isRecording || frame.arrows) || !frame.cluster.clients().empty())
         return nullptr;
+    const raft::Request* waiting = nullptr;
     for (std::size_t back = 1; back <= std::min(all.size(), kLatest); ++back) {
         const raft::Request& each = all[all.size() - back];
         const raft::EventIndex last = frame.cluster.eventCount() - 1;
         const bool isRead = each.command->kind == raft::CommandKind::get;
-        const bool waits = each.status == raft::RequestStatus::waiting && frame.options.isOfStory;
-        if ((each.endedIn == last || each.event == last || waits) && frame.cluster.findHost(each.server) &&
-            (isRead || each.status == raft::RequestStatus::refused))
+        const raft::Host* host = frame.cluster.findHost(each.server);
+        if (!host || (!isRead && each.status != raft::RequestStatus::refused))
+            continue;
+        if (each.endedIn == last || each.event == last)
             return &each;
+        // A server that is about to apply an entry may be about to answer.
+        const raft::ServerState& state = host->server.state();
+        if (!waiting && each.status == raft::RequestStatus::waiting && frame.options.isOfStory &&
+            state.lastApplied == state.commitIndex)
+            waiting = &each;
     }
-    return nullptr;
+    return waiting;
 }
 
 /// Nothing while there is none.

@@ -3,6 +3,7 @@
 
 #include "raftcore/check/DefectText.h"
 #include "widgets/scene/frame/Details.h"
+#include "widgets/scene/frame/LinkWords.h"
 #include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/logs/EntryFates.h"
 #include "widgets/scene/logs/LogPainter.h"
@@ -280,16 +281,9 @@ private:
 
     /// The words at the foot are far from a server whose messages are blocked, and it would look healthy.
     void drawBlockade(const ServerFact& fact, Point disc) {
-        const std::vector<raft::Blockade>& all = frame_.cluster.network().blockades();
-        const auto found = std::ranges::find_if(all, [&fact](const raft::Blockade& each) {
-            return (each.from == fact.id && each.to == 0) || (each.to == fact.id && each.from == 0);
-        });
-        if (found == all.end())
+        const std::vector<Badge> badges{{BadgeKind::blocked, blockadeOf(fact.id, frame_.cluster, canvas_.words)}};
+        if (badges.front().text.empty())
             return;
-        const char* words = found->message   ? QT_TRANSLATE_NOOP("text", "partly blocked")
-                            : found->to == 0 ? QT_TRANSLATE_NOOP("text", "cannot send")
-                                             : QT_TRANSLATE_NOOP("text", "cannot receive");
-        const std::vector<Badge> badges{{BadgeKind::blocked, canvas_.words.say(words)}};
         const double reach = 0.7 * plain_.size;
         const raft::Request* request = requestToShow(frame_);
         // Where something else stands behind the log, the words at the foot have to do.
@@ -438,9 +432,12 @@ private:
             Rect place{edge - gap / 2 - size.width, disc.y - size.height / 2, size.width, size.height};
             if (place.x >= 0 && (facts_.hasArrows || frame_.options.isOfStory) && busyLinks(facts_).empty())
                 return box.draw(top_, place, {edge, disc.y});
+            // Behind a log, it would be taken for the last entry's. A story's slide has the request below its stage.
+            if (frame_.options.isOfStory && frame_.options.presentation)
+                return;
             place.x = behind + gap / 2;
             if (place.right() <= canvas_.size.width)
-                return box.draw(top_, place, {behind, disc.y});
+                return box.draw(top_, place, {frame_.options.isOfStory ? place.x : behind, disc.y});
         }
         // Long logs and their values leave only the gap between two rows.
         const RequestBox box(request, frame_.cluster, plain_.size, RequestBox::Form::line, canvas_);
@@ -552,48 +549,6 @@ private:
                    {left, y - 3 - height, right - left, height}, y);
     }
 
-    /// "Blocked: AppendEntries S1 → S4, S5". What is blocked to or from a stopped server makes no difference.
-    [[nodiscard]] std::string blockedLinks() const {
-        const auto isStopped = [this](raft::ServerId id) {
-            return facts_.find(id) && facts_.find(id)->health == Health::stopped;
-        };
-        const auto nameOf = [this](raft::ServerId id) {
-            return id == 0 ? canvas_.words.say(QT_TRANSLATE_NOOP("text", "all")) : frame_.cluster.nameOf(id);
-        };
-        std::map<std::string, std::set<std::string>> receivers;
-        const std::vector<raft::Blockade>& all = frame_.cluster.network().blockades();
-        for (const raft::Blockade& each : all) {
-            if (std::any_of(all.begin(), all.end(),
-                            [&each](const raft::Blockade& other) { return other != each && other.covers(each); }))
-                continue;
-            const std::string kind = each.message ? raft::messageKindName(*each.message) + std::string(" ") : "";
-            if ((each.from != 0 || each.to != 0) && !isStopped(each.from) && !isStopped(each.to))
-                receivers[kind + nameOf(each.from)].insert(nameOf(each.to));
-        }
-        std::string text;
-        for (const auto& [sent, names] : receivers)
-            text += (text.empty() ? "" : " · ") + sent + " → " + raft::listOf(names);
-        return text.empty() ? text : canvas_.words.say({QT_TRANSLATE_NOOP("text", "Blocked: %1"), {text}});
-    }
-
-    /// "S2 → S3: 200 ms". Their dashed lanes have no room for that.
-    [[nodiscard]] std::string slowLinks() const {
-        std::vector<std::string> texts;
-        const auto add = [&](raft::ServerId from, const char* sign, raft::ServerId to, raft::Time latency) {
-            if (latency > 0)
-                texts.push_back(
-                    labelled(frame_.cluster.nameOf(from) + sign + frame_.cluster.nameOf(to),
-                             canvas_.words.say({QT_TRANSLATE_NOOP("text", "%1 ms"), {raft::milliseconds(latency)}}),
-                             canvas_.words));
-        };
-        for (const LinkFact& link : facts_.links) {
-            const bool isEven = link.up.latency == link.down.latency;
-            add(link.low, isEven ? " – " : " → ", link.high, link.up.latency);
-            add(link.high, " → ", link.low, isEven ? 0 : link.down.latency);
-        }
-        return raft::listOf(texts, " · ");
-    }
-
     /// A key has one sample for entries that are known to be committed, whether they are applied or not.
     [[nodiscard]] bool hasEntry(EntryState look) const {
         const auto isSo = [look](const EntryFact& each) {
@@ -697,10 +652,10 @@ private:
             add({Subject::majorities, facts_.joint->server, 0, 0}, count, Weight::semiBold, theme_.ink);
         }
         add({Subject::condition, 0, 0, 0}, blockedWords(facts_, words), Weight::medium, theme_.danger);
-        if (const std::string links = blockedLinks();
+        if (const std::string links = blockedLinks(facts_, frame_.cluster, words);
             fits(links, {plain_.size, Weight::medium}, rows_.foot.right() - at.x))
             add({Subject::condition, 0, 0, 0}, links, Weight::medium, theme_.danger);
-        if (const std::string links = slowLinks();
+        if (const std::string links = slowLinks(facts_, frame_.cluster, words);
             fits(links, {plain_.size, Weight::medium}, rows_.foot.right() - at.x))
             add({Subject::condition, 0, 0, 0}, links, Weight::medium, theme_.ink);
         if (frame_.hint.empty())
