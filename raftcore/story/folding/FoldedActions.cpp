@@ -115,6 +115,9 @@ Steps withCrashesAsOne(const Steps& steps, const Cluster& names, const IsPinned&
             next.commands == last.commands;
         const bool comeBackTogether = next.text.source == kRestarts && next.time == last.time && !isPinned(last.event);
         const bool stops = (next.text.source == kCrashes || next.text.source == kIsPaused) && !isPinned(last.event);
+        // The loss of a voter is a different matter from that of a learner.
+        if (says(next.text, kIsOnlyLearner) != says(last.text, kIsOnlyLearner) && next.time > last.time)
+            return false;
         return next.text.source == last.text.source && next.time - last.time < kQuickSuccession &&
                (areAlike || comeBackTogether || stops);
     };

@@ -90,6 +90,12 @@ TEST_F(ClientScenes, ARunWithItsOwnCaptionsKeepsItsWholeStage) {
     EXPECT_EQ(notesOn(slides().back()), Texts());
 }
 
+TEST_F(ClientScenes, AShortWaitHasNoTime) {
+    act(R"({"at": 300, "do": "partition", "groups": [[3, 4]]}, )" + write(310, "x=1"), 70, 5);
+    const Texts notes = notesOn(source_->slide(stepWith("can copy it only").moment, slideLook(), {}, {}));
+    EXPECT_EQ(notes.at(1), "waiting");
+}
+
 TEST_F(ClientScenes, AnOldAnswerDoesNotStandUnderALaterFault) {
     act(write(282, "x=1") + R"(, {"at": 394, "do": "pause", "server": 3})", 34);
     EXPECT_EQ(notesOn(source_->slide(stepWith("S3 is paused").moment, slideLook(), {}, {})),

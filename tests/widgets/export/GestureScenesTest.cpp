@@ -91,4 +91,24 @@ TEST_F(GestureScenes, ASlideShrinksACommandBeforeItCutsIt) {
     EXPECT_EQ(std::ranges::count(written, "region=eu"), 3) << raft::listOf(written);
 }
 
+TEST_F(GestureScenes, TheCrashesOfALearnerAndOfAVoterAreTwoSteps) {
+    act(R"({"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"},
+           {"at": 600, "do": "stop", "server": 4}, {"at": 735, "do": "stop", "server": 1})",
+        130, 4, R"({"jointConsensus": true})");
+    EXPECT_TRUE(has(texts(), "S4 crashes. It is only a learner")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "S1 crashes."));
+}
+
+TEST_F(GestureScenes, AnArrowBetweenNeighboursKeepsItsSymbol) {
+    act(R"({"at": 997.15, "do": "submit", "server": "leader", "command": "set quota 10"},
+           {"at": 1132.406, "do": "partition", "groups": [[4, 5]]},
+           {"at": 1401.544, "do": "submit", "server": "leader", "command": "set quota 20"},
+           {"at": 1672.62, "do": "healAll"},
+           {"at": 2219.063, "do": "submit", "server": "leader", "command": "set quota 30"})",
+        439, 5);
+    settings_.hasLegend = true;
+    settings_.paper = QSizeF(170, 0);
+    EXPECT_TRUE(std::ranges::contains(wordsOfFigure(), "refusal")) << raft::listOf(wordsOfFigure());
+}
+
 } // namespace raftarium

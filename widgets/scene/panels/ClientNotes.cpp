@@ -17,6 +17,8 @@ using Requests = std::span<const raft::SeenRequest>;
 constexpr double kNoteLine = 1.25;
 constexpr double kNotePadding = 0.45;
 constexpr double kNoteGap = 0.6;
+/// Beside a write that is stuck, a time that any write may take would make it look harmless.
+constexpr raft::Time kNotableWait = 50'000;
 /// In characters.
 constexpr std::size_t kLongestCommand = 32;
 
@@ -60,7 +62,8 @@ std::pair<raft::Text, NoteState> newsOfRequest(const raft::SeenRequest& seen, co
     const std::string time = wholeMilliseconds(seen.duration);
     switch (seen.request.status) {
     case raft::RequestStatus::waiting:
-        return {{time == "0" ? QT_TRANSLATE_NOOP("text", "waiting") : QT_TRANSLATE_NOOP("text", "waiting for %1 ms"),
+        return {{seen.duration < kNotableWait ? QT_TRANSLATE_NOOP("text", "waiting")
+                                              : QT_TRANSLATE_NOOP("text", "waiting for %1 ms"),
                  {time}},
                 NoteState::waiting};
     case raft::RequestStatus::answered:

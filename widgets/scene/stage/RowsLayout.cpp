@@ -215,7 +215,10 @@ double lanesBesideRoleWords(double lanes, double room, LogWidths logs, const Sta
     constexpr double kRoleWords = 6.4;
     if (std::none_of(facts.servers.begin(), facts.servers.end(), needsRoleWords) || shown.longest().lastIndex() == 0)
         return lanes;
-    const double needed = std::max(kLeastLanes, kTightLane * static_cast<double>(facts.messages.size()) + kTightLane);
+    // In sizes of a message. On a narrower lane, an arrow would lose its symbol.
+    constexpr double kLaneWithSymbol = 2.4;
+    const double needed = std::max(facts.messages.empty() ? kLeastLanes : kLaneWithSymbol,
+                                   kTightLane * static_cast<double>(facts.messages.size()) + kTightLane);
     const double spare = room - logs.ample - kRoleWords * layout.sizes.texts.least;
     return spare >= needed * layout.sizes.glyph ? std::min(lanes, spare) : lanes;
 }
