@@ -169,17 +169,29 @@ static bool tells(const std::vector<StoryStep>& steps, const char* sentence) {
     return std::ranges::any_of(steps, [sentence](const StoryStep& each) { return story::says(each.text, sentence); });
 }
 
+/// A read through the log is a command too, and can be lost or stay unanswered.
+static bool hasWrite(const StoryStep& step) {
+    return std::ranges::any_of(step.commands, [](const IndexedEntry& each) {
+        return each.entry.command() && each.entry.command()->kind != CommandKind::get;
+    });
+}
+
 /// What a client has had to put up with. That says more than any list of faults. Empty if there is nothing like it.
 static std::string troubleOfClients(const std::vector<StoryStep>& steps) {
     const auto isStale = [](const StoryStep& each) { return each.kind == StoryKind::violation; };
     const auto isStuck = [](const StoryStep& each) {
         return each.kind == StoryKind::stuck && each.text.source == story::kSent;
     };
+    const auto losesWrite = [](const StoryStep& each) { return each.kind == StoryKind::lost && hasWrite(each); };
+    const auto leavesWriteOpen = [](const StoryStep& each) {
+        return story::says(each.text, story::kHasNoAnswer) && hasWrite(each);
+    };
     if (std::ranges::any_of(steps, isStale))
         return asWords(QT_TRANSLATE_NOOP("text", "a stale read"));
-    if (std::ranges::count(steps, StoryKind::lost, &StoryStep::kind) > 0)
+    if (std::ranges::any_of(steps, losesWrite))
         return asWords(QT_TRANSLATE_NOOP("text", "a lost write"));
-    if (tells(steps, story::kUnansweredIsKept) || tells(steps, story::kUnansweredAreKept))
+    if ((tells(steps, story::kUnansweredIsKept) || tells(steps, story::kUnansweredAreKept)) &&
+        std::ranges::any_of(steps, leavesWriteOpen))
         return asWords(QT_TRANSLATE_NOOP("text", "a write that survives without an answer"));
     if (std::ranges::any_of(steps, isStuck))
         return asWords(QT_TRANSLATE_NOOP("text", "a stalled write"));

@@ -111,4 +111,14 @@ TEST_F(GestureScenes, AnArrowBetweenNeighboursKeepsItsSymbol) {
     EXPECT_TRUE(std::ranges::contains(wordsOfFigure(), "refusal")) << raft::listOf(wordsOfFigure());
 }
 
+TEST_F(GestureScenes, ATitleDoesNotCallAReadAWrite) {
+    act(R"({"at": 300, "do": "partition", "groups": [[3]]}, )" + write(310, "get x") + ", " + write(900, "x=2"), 130);
+    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a read");
+    const std::string crash = R"(, {"at": 512, "do": "stop", "server": 3}, )" + write(1'000, "x=3");
+    act(write(500, "get x") + crash, 90);
+    EXPECT_EQ(source_->title(), "Raft, step by step: a read and a crash");
+    act(write(500, "x=2") + crash, 90);
+    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and a write that survives without an answer");
+}
+
 } // namespace raftarium
