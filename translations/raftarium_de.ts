@@ -31265,10 +31265,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Jetzt hat keine Seite eine Mehrheit, also kann niemand gewählt werden.</translation>
     </message>
     <message>
-        <source>%1 lacks %2, and so gets too few votes.</source>
-        <translation>%1 hat %2 nicht und bekommt deshalb zu wenige Stimmen.</translation>
-    </message>
-    <message>
         <source>One leader follows another.</source>
         <translation>Ein Leader folgt auf den anderen.</translation>
     </message>
@@ -31531,10 +31527,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 goes down.</source>
         <translation>%1 fällt aus.</translation>
-    </message>
-    <message>
-        <source>%1 lacks %2, and so gets too few votes in term %3.</source>
-        <translation>%1 hat %2 nicht und bekommt deshalb in Term %3 zu wenige Stimmen.</translation>
     </message>
     <message>
         <source>%1 catches up.</source>
@@ -32485,6 +32477,50 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>servers that catch up</source>
         <translation>Server, die aufholen</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, %1 are the voters.</source>
+        <translation>Nach einer gemeinsamen Konfiguration sind %1 die Wähler.</translation>
+    </message>
+    <message>
+        <source>%1 catches up as a learner.</source>
+        <translation>%1 holt als Learner auf.</translation>
+    </message>
+    <message>
+        <source>%1 catch up as learners.</source>
+        <translation>%1 holen als Learner auf.</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2, and so cannot win term %3.</source>
+        <translation>%1 hat %2 nicht und kann deshalb Term %3 nicht gewinnen.</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2, and so cannot win.</source>
+        <translation>%1 hat %2 nicht und kann deshalb nicht gewinnen.</translation>
+    </message>
+    <message>
+        <source>The change is committed.</source>
+        <translation>Die Änderung ist committet.</translation>
+    </message>
+    <message>
+        <source>the replacement of a server</source>
+        <translation>der Austausch eines Servers</translation>
+    </message>
+    <message>
+        <source>a returning server that unseats the leader</source>
+        <translation>ein Rückkehrer, der den Leader absetzt</translation>
+    </message>
+    <message>
+        <source>a candidate with an outdated log</source>
+        <translation>ein Kandidat mit veraltetem Log</translation>
+    </message>
+    <message>
+        <source>They are only learners, so no majority needs them.</source>
+        <translation>Sie sind nur Learner, also braucht sie keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>change of members</source>
+        <translation>Änderung der Mitglieder</translation>
     </message>
 </context>
 </TS>

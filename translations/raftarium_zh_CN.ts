@@ -31233,10 +31233,6 @@ Click to go to the event that wrote it.</source>
         <translation>现在哪一侧都没有多数派，因此无人能当选。</translation>
     </message>
     <message>
-        <source>%1 lacks %2, and so gets too few votes.</source>
-        <translation>%1 缺少 %2，因此得票不够。</translation>
-    </message>
-    <message>
         <source>One leader follows another.</source>
         <translation>领导者不断更替。</translation>
     </message>
@@ -31499,10 +31495,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 goes down.</source>
         <translation>%1 停机。</translation>
-    </message>
-    <message>
-        <source>%1 lacks %2, and so gets too few votes in term %3.</source>
-        <translation>%1 缺少 %2，所以在任期 %3 得票不足。</translation>
     </message>
     <message>
         <source>%1 catches up.</source>
@@ -32453,6 +32445,50 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>servers that catch up</source>
         <translation>多台服务器追赶进度</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, %1 are the voters.</source>
+        <translation>经过联合配置，投票成员是 %1。</translation>
+    </message>
+    <message>
+        <source>%1 catches up as a learner.</source>
+        <translation>%1 作为学习者追上日志。</translation>
+    </message>
+    <message>
+        <source>%1 catch up as learners.</source>
+        <translation>%1 作为学习者追上日志。</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2, and so cannot win term %3.</source>
+        <translation>%1 缺少 %2，因此无法赢得任期 %3。</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2, and so cannot win.</source>
+        <translation>%1 缺少 %2，因此无法当选。</translation>
+    </message>
+    <message>
+        <source>The change is committed.</source>
+        <translation>变更已提交。</translation>
+    </message>
+    <message>
+        <source>the replacement of a server</source>
+        <translation>替换一台服务器</translation>
+    </message>
+    <message>
+        <source>a returning server that unseats the leader</source>
+        <translation>一台回归后迫使领导者下台的服务器</translation>
+    </message>
+    <message>
+        <source>a candidate with an outdated log</source>
+        <translation>一个日志过时的候选人</translation>
+    </message>
+    <message>
+        <source>They are only learners, so no majority needs them.</source>
+        <translation>它们只是学习者，多数派不需要它们。</translation>
+    </message>
+    <message>
+        <source>change of members</source>
+        <translation>成员变更</translation>
     </message>
 </context>
 </TS>

@@ -9,11 +9,11 @@ namespace raft::story {
 
 inline constexpr const char* kKeepsHigherTerm =
     QT_TRANSLATE_NOOP("text", "Its disk has kept term %1, which is higher than the leader's.");
+inline constexpr const char* kStartsFromSnapshot =
+    QT_TRANSLATE_NOOP("text", "%1 takes its state and the list of voters from its snapshot.");
 /// What a restart says if the server has missed nothing, with an empty log and with entries. A short story can do
 /// without them.
 inline constexpr const char* kKeepsTerm = QT_TRANSLATE_NOOP("text", "Its disk has kept term %1.");
-inline constexpr const char* kStartsFromSnapshot =
-    QT_TRANSLATE_NOOP("text", "%1 takes its state and the list of voters from its snapshot.");
 inline constexpr const char* kKeptOnDisk =
     QT_TRANSLATE_NOOP("text", "Its disk has kept term, vote and log, but not its commit index.");
 

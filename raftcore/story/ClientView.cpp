@@ -3,6 +3,7 @@
 
 #include "raftcore/history/TimelineCursor.h"
 #include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/LogValues.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/StoryBook.h"
 
@@ -76,18 +77,6 @@ void ClientView::followOutages(const Event& event, const Cluster& after, bool wa
                             .leaving = event.action && event.action->is<action::Transfer>() ? after.leader() : 0});
     else if (!wasWorking && isWorking && !outages_.empty())
         std::tie(outages_.back().last, outages_.back().end) = std::pair(events, after.now());
-}
-
-std::optional<Store> storeAfter(const Log& log, Index last) {
-    constexpr Index kLongestReplay = 100;
-    if (log.baseIndex() > 0 || last > kLongestReplay)
-        return std::nullopt;
-    Store store;
-    for (Index index = 1; index <= last; ++index) {
-        if (const Command* command = log.at(index).command())
-            store.apply(*command, index);
-    }
-    return store;
 }
 
 static bool missesCommittedValue(const Request& read, const Cluster& cluster) {

@@ -3,8 +3,8 @@
 
 #include "raftcore/explain/Reach.h"
 #include "raftcore/simulation/actions/Actions.h"
-#include "raftcore/story/ClientView.h"
 #include "raftcore/story/CommitReasons.h"
+#include "raftcore/story/LogValues.h"
 
 #include <algorithm>
 

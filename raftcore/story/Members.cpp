@@ -292,9 +292,7 @@ void Members::followCommits(const Telling& telling) {
         const bool isOnlyLeader =
             telling.reason(Reason::leaderRemoved) && gone.size() == 1 && gone.contains(telling.host->id());
         if (!gone.empty() && !isOnlyLeader)
-            addSentences(text,
-                         counted(gone.size(), QT_TRANSLATE_NOOP("text", "%1 is removed."),
-                                 QT_TRANSLATE_NOOP("text", "%1 are removed."), {serverNames(gone, telling.cluster)}));
+            addSentences(text, counted(gone.size(), kIsRemoved, kAreRemoved, {serverNames(gone, telling.cluster)}));
         if (const Host* host = gone.size() == 1 ? telling.cluster.findHost(*gone.begin()) : nullptr;
             host && host != telling.host && !host->isGuest() && leads(*host) &&
             host->server.state().configurationIndex < index && host->server.state().configuration.isVoter(host->id()))

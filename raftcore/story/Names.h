@@ -271,6 +271,11 @@ inline bool splitsInTwo(const Text& sentence) {
     return sentence.source == kCutsOff || sentence.source == kSplitsInHalves;
 }
 
+inline bool tellsPartition(const Text& sentence) {
+    return splitsInTwo(sentence) || sentence.source == kNowCutsOff || sentence.source == kSplitsIntoGroups ||
+           sentence.source == kJoinsSides;
+}
+
 inline bool tellsUncounted(const Text& sentence) {
     return sentence.source == kLearnerDoesNotCount || sentence.source == kLearnersDoNotCount;
 }

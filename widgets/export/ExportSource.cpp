@@ -483,7 +483,18 @@ std::optional<raft::ClientFacts> ExportSource::clientFacts() {
     const raft::EventIndex to = branch == branch_ ? to_ : timeline_.history().known();
     const raft::ClientView& view =
         clientViews_.try_emplace(branch, timeline_, branch, branch == branch_ ? from_ : 0, to).first->second;
-    return view.empty() ? std::nullopt : std::optional(view.factsOf(timeline_.present(), timeline_.moment().time));
+    if (view.empty())
+        return std::nullopt;
+    raft::ClientFacts facts = view.factsOf(timeline_.present(), timeline_.moment().time);
+    // The box of a write goes with the unticked step that has told of its commit.
+    std::erase_if(facts.requests, [&](const raft::SeenRequest& seen) {
+        const auto step = std::ranges::find_if(steps_, [&](const ExportedStep& each) {
+            return each.moment.branch == branch &&
+                   timeline_.history().timeAfter(each.moment.events) == seen.request.ended;
+        });
+        return seen.request.status == raft::RequestStatus::answered && step != steps_.end() && step->tick == false;
+    });
+    return facts;
 }
 
 void ExportSource::goToFrame(raft::BranchId branch, const scene::VideoFrame& frame) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/history/scenario/ScenarioRun.h"
+#include "raftcore/story/ClientView.h"
 #include "widgets/export/ExportSettings.h"
 #include "widgets/scene/sheet/SheetMaker.h"
 #include "widgets/scene/sheet/VideoScript.h"

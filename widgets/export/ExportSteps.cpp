@@ -185,8 +185,12 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
     if (raft::tellsSendingAndCommit(step) && wasRefusedBefore(step, story))
         parts.shortest = parts.brief;
     // Otherwise a follower would turn into a candidate of a later term without a word.
-    if (step.kind == raft::StoryKind::noMajority)
-        parts.shortest = words.say(raft::shortFailureOf(step));
+    if (step.kind == raft::StoryKind::noMajority) {
+        raft::Text failure = raft::shortFailureOf(step);
+        if (raft::story::says(step.text, raft::story::kRaisesTerm) && raft::unseatsLeader(story, step))
+            raft::addSentences(failure, raft::story::kRaisesTerm);
+        parts.shortest = words.say(failure);
+    }
     // That a command is sent is not the news then.
     if (step.kind == raft::StoryKind::stuck && step.text.source == raft::story::kSent)
         parts.shortest = parts.brief;

@@ -5,11 +5,13 @@
 #include "widgets/export/ExportSteps.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/scene/logs/EntryCell.h"
+#include "widgets/scene/logs/StoryLabel.h"
 #include "widgets/scene/panels/ClientNotes.h"
 #include "widgets/scene/panels/Legend.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/sheet/Figure.h"
 #include "widgets/scene/stage/ClientGlyph.h"
+#include "widgets/scene/stage/Rows.h"
 #include "widgets/text/Catalogue.h"
 
 #include <span>
@@ -117,9 +119,8 @@ static std::size_t arrangePanels(scene::SheetLook& look, ExportSource& source, c
         look.options.rowOrder = source.sidesTogether();
     // The values beside the logs take as much room as three entries.
     longest += look.options.showKeys && look.options.hasRows() ? 3 : 0;
-    constexpr double kBelowLastRow = 0.17;
     std::size_t columns = divideIntoPanels(look, settings, steps.size(),
-                                           shape.row * (static_cast<double>(servers) + kBelowLastRow), longest);
+                                           shape.row * (static_cast<double>(servers) + scene::kBelowLastRow), longest);
     // Four panels are two and two, not three and one.
     const std::size_t rows = (steps.size() + columns - 1) / columns;
     columns = (steps.size() + rows - 1) / rows;
@@ -169,16 +170,17 @@ static bool isTooNarrow(ExportSource& source, const ExportedStep& step, const sc
         texts[id].insert(text);
     if (scene::requestToShow(source.maker().frame()) && !texts.contains(scene::RequestBox::kId))
         return true;
-    return std::ranges::any_of(texts, [&cluster](const auto& each) {
+    return std::ranges::any_of(texts, [&](const auto& each) {
         const auto& [id, shown] = each;
         const raft::Host* host = id.subject == scene::Subject::entry ? cluster.findHost(id.server) : nullptr;
         if (!host || !host->server.state().persistent.log.has(id.number))
             return false;
-        const raft::Entry& entry = host->server.state().persistent.log.at(id.number);
-        const std::string words(
-            scene::cellWords(scene::entryFact(cluster, id.number, entry, {}), scene::shortCommand(entry)));
-        return !words.empty() && !shown.contains(words) &&
-               !shown.contains(pictureWords().say(QT_TRANSLATE_NOOP("text", "cas failed")));
+        const raft::ServerState& server = host->server.state();
+        const raft::Entry& entry = server.persistent.log.at(id.number);
+        const std::string label = look.options.isOfStory ? scene::storyLabel(cluster, server, id.number, pictureWords())
+                                                         : scene::shortCommand(entry);
+        const std::string words(scene::cellWords(scene::entryFact(cluster, id.number, entry, {}), label));
+        return !words.empty() && !shown.contains(words);
     });
 }
 

@@ -2,8 +2,10 @@
 #include "raftcore/story/folding/FoldedActions.h"
 
 #include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
+#include "raftcore/story/folding/FoldedChanges.h"
 
 #include <algorithm>
 #include <array>
@@ -36,6 +38,10 @@ Text majorityBackBefore(StepRun run) {
 Text textOfStops(StepRun run, const std::string& subject) {
     Text text(run.back().text.source == kCrashes ? kSeveralCrash : QT_TRANSLATE_NOOP("text", "%1 are paused."),
               {subject});
+    if (std::ranges::all_of(run, [](const StoryStep& each) { return says(each.text, kIsOnlyLearner); })) {
+        addSentences(text, kAreOnlyLearners);
+        return text;
+    }
     for (const StoryStep& step : run) {
         for (const Text& aside : step.text.next) {
             if (&step == &run.back() || aside.source == kStillOpen || aside.source == kHasNoAnswer)
@@ -234,18 +240,12 @@ Steps withCutsAsOne(const Steps& steps, const Cluster& names, const IsPinned& is
     });
 }
 
-bool isPartition(const StoryStep& step) {
-    const Text& text = step.text;
-    return splitsInTwo(text) || text.source == kNowCutsOff || text.source == kSplitsIntoGroups ||
-           text.source == kJoinsSides;
-}
-
 /// To move a partition, people heal the network and split it again at the same moment. For three sides, they split it
 /// twice.
 Steps withMovedPartitions(const Steps& steps, const IsPinned& isPinned) {
     const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
-        return (run.back().text.source == kHeals || isPartition(run.back())) && !isPinned(run.back().event) &&
-               isPartition(next) && next.time == run.back().time;
+        return (run.back().text.source == kHeals || tellsPartition(run.back().text)) && !isPinned(run.back().event) &&
+               tellsPartition(next.text) && next.time == run.back().time;
     };
     return mergedRuns(steps, continues, [](StepRun run) {
         StoryStep moved = run.back();
@@ -279,7 +279,7 @@ Steps withActionsAsOne(const Steps& steps) {
     constexpr std::size_t kMostJoined = 4;
     const auto continues = [](StepRun run, const StoryStep& next) {
         return run.back().kind == Kind::action && next.kind == Kind::action && next.time == run.back().time &&
-               run.size() < kMostJoined && next.event != run.back().event &&
+               run.size() < kMostJoined && !tellsWholeChange(run.back()) && next.event != run.back().event &&
                (next.text.source == run.back().text.source || (next.servers.empty() && run.back().servers.empty()));
     };
     return mergedRuns(steps, continues, [](StepRun run) { return joined(run, Kind::action); });

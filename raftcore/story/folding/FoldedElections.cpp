@@ -23,7 +23,7 @@ bool isAboutElections(const Steps& steps) {
 
 /// Lets a victory, a refusal or a leader's stepping down say why there was an election, if the candidate's own timeout
 /// has begun it.
-static void addTimeout(StoryStep& outcome, const StoryStep& attempt) {
+static void addTimeout(StoryStep& outcome, const StoryStep& attempt, const StoryStep& before) {
     Text& text = outcome.text;
     // The attempt has the candidate and the term as its arguments.
     if (attempt.text.source == kHearsNoLeader && text.source == kHearsOfTermFrom &&
@@ -32,9 +32,10 @@ static void addTimeout(StoryStep& outcome, const StoryStep& attempt) {
     if (attempt.text.source == kHearsNoLeader && isRefusedForItsLog(outcome) &&
         outcome.servers.front() == attempt.servers.front())
         addSentences(text, std::exchange(text, attempt.text));
-    if ((attempt.text.source != kHearsNoLeader && attempt.text.source != kTriesAfterFailure &&
-         attempt.text.source != kBeginsPreVote) ||
-        outcome.kind != StoryKind::leader || outcome.servers.front() != attempt.servers.front())
+    const bool hasTimedOut = attempt.text.source == kHearsNoLeader || attempt.text.source == kTriesAfterFailure ||
+                             attempt.text.source == kBeginsPreVote ||
+                             (attempt.text.source == kAsksForVotes && isRefusedForItsLog(before));
+    if (!hasTimedOut || outcome.kind != StoryKind::leader || outcome.servers.front() != attempt.servers.front())
         return;
     if (text.source == kWinsWithVote)
         text.source = kTimesOutWithVote;
@@ -66,7 +67,7 @@ Steps withoutAttempts(const Steps& steps) {
         if (!isAttempt || !isWonLater || isByHand || failsByHand)
             result.push_back(step);
         else if (i > 0)
-            addTimeout(result.back(), step);
+            addTimeout(result.back(), step, steps[i - 1]);
         // The picture of an action or a command would show a candidate of whom nobody has heard.
         isWonLater = step.kind == StoryKind::leader ||
                      (isWonLater && step.kind != StoryKind::action && step.kind != StoryKind::command);

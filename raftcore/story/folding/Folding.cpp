@@ -7,6 +7,7 @@
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/folding/FoldedActions.h"
+#include "raftcore/story/folding/FoldedChanges.h"
 #include "raftcore/story/folding/FoldedElections.h"
 #include "raftcore/story/folding/Shortening.h"
 #include "raftcore/story/folding/StepTexts.h"
@@ -448,6 +449,11 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
                               Text(kCannotCommit, each.arguments)) > 0;
         };
         std::erase_if(text.next, isCounted);
+        // A command that waits behind a change is stuck for the same reason, which the next step gives.
+        if (i + 1 < steps.size() && steps[i].kind == Kind::stuck && steps[i + 1].text.source == kChangeIsStuck)
+            std::erase_if(text.next, [&next = steps[i + 1].text.next](const Text& each) {
+                return std::ranges::count(next, each) > 0;
+            });
         const bool breaksTie = isVictory(text) && endsWithSplitVote(StepRun(steps).first(i));
         placeFailedElections(text, breaksTie || hasSinceLastLeader(StepRun(steps).first(i), Kind::noWinner));
         // The attempts of a candidate without a majority are not counted.
@@ -473,27 +479,6 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
 }
 
 // ---- Moments.
-
-/// The end of a joint phase is a detail, unless somebody acts or is elected during the change. Then it matters
-/// whose votes count. A story with several changes leaves that detail out.
-void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
-    bool isDisturbed = true;
-    StoryStep* end = nullptr;
-    for (StoryStep& step : steps) {
-        isDisturbed =
-            step.text.source != kBeginsJoint && (isDisturbed || step.kind == Kind::action || step.kind == Kind::leader);
-        end = step.text.source == kEndsJoint ? &step : end;
-        if (end && !isDisturbed && !says(end->text, kLeadsWithoutVote) &&
-            (step.text.source == kChangeCommitted || &step == &steps.back()))
-            std::exchange(end, nullptr)->kind = Kind::detail;
-        end = step.text.source == kBeginsJoint ? nullptr : end;
-    }
-    const auto beginsJoint = [](const StoryStep& each) { return each.text.source == kBeginsJoint; };
-    if (std::count_if(steps.begin(), steps.end(), beginsJoint) > 1)
-        std::erase_if(steps, [&isPinned](const StoryStep& each) {
-            return each.text.source == kEndsJoint && each.kind == Kind::detail && !isPinned(each.event);
-        });
-}
 
 /// A read through the log needs no step for its commit, and nothing is told twice in a row.
 Steps withoutDoubles(const Steps& steps) {
@@ -573,6 +558,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withReceiversAsOne(steps, kVotesForStopped, kSeveralVoteForStopped, end, isPinned);
     steps = withReceiversAsOne(steps, kVoteIsLate, kVotesAreLate, end, isPinned);
     steps = withReceiversAsOne(steps, kRefusesOvertaken, kRefuseOvertaken, end, isPinned);
+    steps = withWholeChanges(steps, isPinned);
     foldRoutineEndsOfJoint(steps, isPinned);
     dropFirstCandidacy(steps, isPinned);
     const bool isSubject = isAboutElections(steps);
@@ -593,7 +579,8 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
 /// Whether a step ends something, so that it is a better end than a list of who leads and who is stopped.
 static bool isConclusion(const StoryStep& step) {
     return step.kind == Kind::committed || step.kind == Kind::caughtUp || step.kind == Kind::lost ||
-           step.kind == Kind::read || step.text.source == kChangeCommitted || step.text.source == kLearnsCommits ||
+           step.kind == Kind::read || step.text.source == kChangeCommitted || tellsWholeChange(step) ||
+           step.text.source == kChangeIsStuck || step.text.source == kLearnsCommits ||
            (step.kind == Kind::stuck && step.text.source == kSent);
 }
 

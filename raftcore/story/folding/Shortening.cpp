@@ -3,11 +3,14 @@
 
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/folding/FoldedChanges.h"
 #include "raftcore/story/folding/StepRuns.h"
 #include "raftcore/story/folding/StepTexts.h"
 
 #include <algorithm>
+#include <limits>
 #include <map>
+#include <ranges>
 
 namespace raft {
 
@@ -85,7 +88,7 @@ static int importanceOf(const StoryStep& step) {
         return importanceOf(Kind::lost);
     // That is the reason for whoever wins next.
     if (step.text.source == kVotesSplit || step.kind == Kind::stepsDown || step.text.source == kRejoinsQuietly ||
-        step.text.source == kChangeCommitted)
+        step.text.source == kChangeCommitted || tellsWholeChange(step))
         return importanceOf(Kind::leader);
     // It is told only if the leader has to go back more than once, and somebody has arranged for that.
     if (step.kind == Kind::repair)
@@ -193,7 +196,8 @@ static std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
         // Majorities are counted among those voters from then on.
         if (lastChange && step.kind != Kind::standing)
             causes[i].insert(*lastChange);
-        if (step.text.source == kChangeCommitted || (step.text.source == kEndsJoint && step.kind != Kind::detail))
+        if (step.text.source == kChangeCommitted || tellsWholeChange(step) ||
+            (step.text.source == kEndsJoint && step.kind != Kind::detail))
             lastChange = i;
         // An election is explained by what was done to the leader before.
         if (step.kind == Kind::leader) {
@@ -287,28 +291,6 @@ static std::vector<Steps> namedBefore(const Steps& shown, const Steps& all) {
     return named;
 }
 
-/// Where one text would name many steps without pictures, one of them takes the picture of a step that the next text
-/// can name by itself.
-static void relieveLongestText(Steps& shown, const Steps& all, const std::set<EventIndex>& kept) {
-    constexpr std::size_t kTooMany = 3;
-    const std::vector<Steps> named = namedBefore(shown, all);
-    const auto longest = std::max_element(named.begin(), named.end(),
-                                          [](const Steps& a, const Steps& b) { return a.size() < b.size(); });
-    if (longest == named.end() || longest->size() < kTooMany)
-        return;
-    const std::vector<int> importances = importancesOf(shown, kept);
-    std::optional<std::size_t> spare;
-    for (std::size_t i = 0; i + 1 < shown.size(); ++i) {
-        if (named[i].empty() && named[i + 1].empty() && !kept.contains(shown[i].event) &&
-            !shortestTextOf(shown[i]).empty() && (!spare || importances[i] <= importances[*spare]))
-            spare = i;
-    }
-    if (!spare)
-        return;
-    shown[*spare] = (*longest)[(longest->size() - 1) / 2];
-    std::sort(shown.begin(), shown.end(), [](const StoryStep& a, const StoryStep& b) { return a.event < b.event; });
-}
-
 /// The number of sentences in the longest text, with those for the steps that it names.
 static std::size_t longestTextOf(const Steps& shown, const Steps& all) {
     const std::vector<Steps> named = namedBefore(shown, all);
@@ -317,34 +299,45 @@ static std::size_t longestTextOf(const Steps& shown, const Steps& all) {
         std::size_t sentences = 1 + briefTextOf(shown[i]).next.size();
         for (const StoryStep& each : named[i])
             sentences += 1 + shortestTextOf(each).next.size();
-        longest = std::max(longest, named[i].empty() ? 0 : sentences);
+        // Even in few words, three steps are too many for one picture.
+        longest = std::max(longest, named[i].empty() ? 0 : std::max(sentences, named[i].size() + 2));
     }
     return longest;
 }
 
-/// An action of which there is nothing to say, such as a healing, gives its picture to a step that crowds another text.
-static void spendPlainActions(Steps& shown, const Steps& all, const std::set<EventIndex>& kept) {
+/// Whether the next text can name this step at little cost: it is an action of which there is nothing to say, such as a
+/// healing, or neither text names any other.
+static bool canSparePicture(const Steps& shown, const std::vector<Steps>& named, std::size_t i) {
+    return (shown[i].isAction() && shown[i].text.next.empty()) ||
+           (named[i].empty() && named[i + 1].empty() && !shortestTextOf(shown[i]).empty());
+}
+
+/// Gives one step's picture to a step that crowds another text, if that shortens the longest text. Returns whether it
+/// has.
+static bool relieveLongestText(Steps& shown, const Steps& all, const std::set<EventIndex>& kept) {
     constexpr std::size_t kCrowded = 5;
-    std::size_t least = longestTextOf(shown, all);
-    if (least < kCrowded)
-        return;
-    Steps best = shown;
-    for (const Steps& named : namedBefore(shown, all)) {
-        for (const StoryStep& wanted : named) {
-            for (std::size_t i = 0; i + 1 < shown.size(); ++i) {
-                if (!shown[i].isAction() || !shown[i].text.next.empty() || kept.contains(shown[i].event))
-                    continue;
-                Steps tried = shown;
-                tried[i] = wanted;
-                std::ranges::sort(tried, {}, &StoryStep::event);
-                // Of equally good ones, the latest shows most.
-                if (const std::size_t longest = longestTextOf(tried, all);
-                    longest < least || (longest == least && best != shown))
-                    std::tie(best, least) = std::pair(std::move(tried), longest);
-            }
+    const std::size_t before = longestTextOf(shown, all);
+    if (before < kCrowded)
+        return false;
+    const std::vector<Steps> named = namedBefore(shown, all);
+    const std::vector<int> importances = importancesOf(shown, kept);
+    Steps best;
+    std::pair<std::size_t, int> least{before - 1, std::numeric_limits<int>::max()};
+    for (const StoryStep& wanted : std::views::join(named)) {
+        for (std::size_t i = 0; i + 1 < shown.size(); ++i) {
+            if (kept.contains(shown[i].event) || !canSparePicture(shown, named, i))
+                continue;
+            Steps tried = shown;
+            tried[i] = wanted;
+            std::ranges::sort(tried, {}, &StoryStep::event);
+            // Of equally good ones, the latest shows most.
+            if (const std::pair cost{longestTextOf(tried, all), importances[i]}; cost <= least)
+                std::tie(best, least) = std::pair(std::move(tried), cost);
         }
     }
-    shown = std::move(best);
+    if (!best.empty())
+        shown = best;
+    return !best.empty();
 }
 
 void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {
@@ -376,8 +369,8 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
         taken.erase(taken.begin() + static_cast<std::ptrdiff_t>(next));
         steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(next));
     }
-    relieveLongestText(steps, all, kept);
-    spendPlainActions(steps, all, kept);
+    while (relieveLongestText(steps, all, kept)) {
+    }
 }
 
 } // namespace raft

@@ -5,6 +5,7 @@
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
+#include "raftcore/story/folding/FoldedChanges.h"
 
 #include <algorithm>
 
@@ -24,6 +25,17 @@ bool isRefusedForItsLog(const StoryStep& step) { return step.kind == Kind::noWin
 bool isVictory(const Text& text) {
     return text.source == kWinsWithVote || text.source == kWinsWithVotes || text.source == kTimesOutWithVote ||
            text.source == kTimesOutWithVotes;
+}
+
+bool unseatsLeader(const std::vector<StoryStep>& story, const StoryStep& step) {
+    if (step.text.source != kCannotWin)
+        return false;
+    // Once somebody is elected, a higher term may be that one's.
+    const auto next = std::ranges::find_if(story, [&step](const StoryStep& each) {
+        return each.event > step.event && (tellsWhoDeposes(each.text) || each.kind == Kind::leader);
+    });
+    return next != story.end() && tellsWhoDeposes(next->text) &&
+           next->text.arguments.back() == step.text.arguments.front();
 }
 
 bool leavesNoTrace(const StoryStep& step) {
@@ -68,10 +80,10 @@ Text briefTextOf(const StoryStep& step) {
     Text text = step.text;
     std::erase_if(text.next, [](const Text& each) { return tellsInheritance(each) || each.source == kFallsShort; });
     // That several can crash at once, or that a half is enough, is rather the point than an aside.
-    const bool isOfSeveral = text.source == kSeveralCrash || text.source == kSplitsInHalves;
+    const bool isMajorityThePoint = text.source == kSeveralCrash || text.source == kSplitsInHalves;
     std::erase_if(text.next,
-                  [isOfSeveral, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
-                      return ((tellsMajorityKept(each) || each.source == kCanStillElect) && !isOfSeveral) ||
+                  [isMajorityThePoint, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
+                      return ((tellsMajorityKept(each) || each.source == kCanStillElect) && !isMajorityThePoint) ||
                              (isLong && (each.source == kNotHeld || each.source == kReachesOnly ||
                                          each.source == kHearsOnly || each.source == kLacks));
                   });
@@ -121,6 +133,8 @@ StoryStep forVideo(StoryStep step) {
 }
 
 Text sendingOf(const StoryStep& step) {
+    if (tellsWholeChange(step))
+        return firstSentenceOf(step.text);
     if (step.kind == Kind::read && step.text.next.size() == 1 && says(step.text, kReadThroughLog))
         return {kAsksThroughLog, step.text.arguments};
     const bool isCopied = !step.text.next.empty() && step.text.next.front().source == kCopiesOnlyTo;
@@ -157,8 +171,8 @@ static Text shortRefusalOf(const StoryStep& step) {
     for (const Text& each : step.text.next) {
         if (each.source == kLacks)
             addSentences(text, {each.arguments.size() > 2
-                                    ? QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so gets too few votes in term %3.")
-                                    : QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so gets too few votes."),
+                                    ? QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so cannot win term %3.")
+                                    : QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so cannot win."),
                                 each.arguments});
         else if (each.source == kEndsInOlderTerm || each.source == kHasOlderTerm)
             addSentences(text, each);
@@ -222,9 +236,12 @@ Text shortestTextOf(const StoryStep& step) {
         });
         return victory == later.end() ? text : *victory;
     }
+    if (tellsWholeChange(step))
+        addSentences(text, QT_TRANSLATE_NOOP("text", "The change is committed."));
     // Later steps count on a new number of votes.
     for (const Text& each : step.text.next) {
-        if (text.source == kChangeCommitted && each.source == kMajorityIsNow && each.arguments[0] != each.arguments[2])
+        if (each.source == kMajorityIsNow && (text.source == kChangeCommitted || tellsWholeChange(step)) &&
+            each.arguments[0] != each.arguments[2])
             addSentences(text, each);
     }
     // A crown must not vanish without a word or without its cause, and a log must not grow without one.
@@ -243,7 +260,7 @@ Text shortestTextOf(const StoryStep& step) {
             each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort ||
             each.source == kHasNoAnswer || each.source == kHeldUnknown || each.source == kCatchesUpFirst ||
             each.source == kKeepsHigherTerm || each.source == kOneRejoins || each.source == kSeveralRejoin ||
-            each.source == kIsOnlyLearner || each.source == kIsLearnerUnaware)
+            each.source == kIsOnlyLearner || each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware)
             addSentences(text, each);
     }
     return text;
@@ -261,7 +278,7 @@ static bool isCommonAside(const Text& aside) {
 
 bool losesRareAside(const StoryStep& step) {
     // Their fewest words say the same in another way.
-    if (isRefusedForItsLog(step) || (tellsSendingAndCommit(step) && step.text.next.empty()))
+    if (tellsWholeChange(step) || isRefusedForItsLog(step) || (tellsSendingAndCommit(step) && step.text.next.empty()))
         return false;
     const Text shortest = shortestTextOf(step);
     const std::vector<Text> asides = briefTextOf(forVideo(step)).next;

@@ -13,6 +13,9 @@ bool isRefusedForItsLog(const StoryStep& step);
 /// Whether a sentence names a winner and its voters.
 bool isVictory(const Text& text);
 
+/// Whether this step of a story is about a candidate without a majority, whose term later makes a leader step down.
+bool unseatsLeader(const std::vector<StoryStep>& story, const StoryStep& step);
+
 /// Whether the later pictures look the same without this step, so that a video can pass over it.
 bool leavesNoTrace(const StoryStep& step);
 
@@ -34,7 +37,8 @@ StoryStep forVideo(StoryStep step);
 
 /// Whether the first sentence of a folded step says that commands are sent and committed.
 bool tellsSendingAndCommit(const StoryStep& step);
-/// That a client sends a step's commands, if some travel before its moment. Empty for other steps.
+/// That a client sends a step's commands, or an operator asks for its change, if that is before its moment. Empty for
+/// other steps.
 Text sendingOf(const StoryStep& step);
 /// Who makes a commit possible, if none of them could be spared. Empty for other steps.
 Text majorityOf(const StoryStep& step, const Cluster& then);

@@ -7,6 +7,7 @@
 #include "raftcore/story/Names.h"
 #include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/Folding.h"
+#include "raftcore/story/folding/StepTexts.h"
 
 #include <algorithm>
 #include <array>
@@ -69,9 +70,7 @@ static bool hasDifferentPartitions(const std::vector<Action>& actions, const std
     const auto first = std::find_if(actions.begin(), actions.end(), std::mem_fn(&Action::is<action::Partition>));
     std::set<Time> moments;
     for (const StoryStep& step : steps) {
-        const Text& text = step.text;
-        if (story::splitsInTwo(text) || text.source == story::kNowCutsOff || text.source == story::kSplitsIntoGroups ||
-            text.source == story::kJoinsSides)
+        if (story::tellsPartition(step.text))
             moments.insert(step.time);
     }
     return moments.size() > 1 && std::any_of(first, actions.end(), [&first](const Action& each) {
@@ -106,13 +105,11 @@ bool isChangeOfMembers(const Action& action) {
     return action.is<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote>();
 }
 
-constexpr const char* kHandover = QT_TRANSLATE_NOOP("text", "a handover");
-
 constexpr auto kKindWords = std::to_array<KindWords>({
     {isChangeOfMembers, QT_TRANSLATE_NOOP("text", "a change of members"),
      QT_TRANSLATE_NOOP("text", " changes of members")},
     {isOf<action::TakeSnapshot>, QT_TRANSLATE_NOOP("text", "a snapshot"), QT_TRANSLATE_NOOP("text", " snapshots")},
-    {isOf<action::Transfer>, kHandover, QT_TRANSLATE_NOOP("text", " handovers")},
+    {isOf<action::Transfer>, QT_TRANSLATE_NOOP("text", "a handover"), QT_TRANSLATE_NOOP("text", " handovers")},
     // It can take several actions to make one partition, so their number says nothing.
     {isOf<action::Partition>, QT_TRANSLATE_NOOP("text", "a partition"), nullptr},
     {isOf<action::Cut>, QT_TRANSLATE_NOOP("text", "a cut link"), QT_TRANSLATE_NOOP("text", " cut links")},
@@ -142,6 +139,32 @@ static std::vector<Action> withoutShutdowns(std::vector<Action> actions, const s
     return actions;
 }
 
+static bool tells(const std::vector<StoryStep>& steps, const char* sentence) {
+    return std::ranges::any_of(steps, [sentence](const StoryStep& each) { return story::says(each.text, sentence); });
+}
+
+/// Whether the changes of members, however many they are, end with another voter in the place of a removed one.
+static bool replacesServer(const std::vector<StoryStep>& steps) {
+    const auto has = [](const char* sentence) {
+        return [sentence](const StoryStep& each) { return story::says(each.text, sentence); };
+    };
+    const auto first = std::ranges::find_if(steps, has(story::kBeginsJoint));
+    const auto last = std::find_if(steps.rbegin(), steps.rend(), has(story::kChangeCommitted));
+    if (first == steps.end() || last == steps.rend() || std::ranges::count_if(steps, has(story::kIsRemoved)) != 1 ||
+        tells(steps, story::kAreRemoved))
+        return false;
+    int growth = 0;
+    for (const StoryStep& step : steps) {
+        for (const Text& aside : step.text.next) {
+            // Its second and fourth argument are the numbers of voters after and before.
+            if (aside.source == story::kMajorityIsNow)
+                growth += std::stoi(aside.arguments[1]) - std::stoi(aside.arguments[3]);
+        }
+    }
+    const std::string& oldVoters = first->text.arguments[1];
+    return growth == 0 && last->text.arguments.front() != oldVoters;
+}
+
 /// The kinds of these actions, in their order: "a partition", "2 crashes".
 static std::vector<std::string> kindsOf(const std::vector<Action>& actions, const std::vector<StoryStep>& steps) {
     // A timeout at the start only chooses the first leader.
@@ -158,15 +181,16 @@ static std::vector<std::string> kindsOf(const std::vector<Action>& actions, cons
                 count -= std::min(count, refusedChanges);
             if (each->is<action::Partition>() && hasDifferentPartitions(actions, steps))
                 kinds.push_back(asWords(QT_TRANSLATE_NOOP("text", "changing partitions")));
+            else if (isChangeOfMembers(*each) && replacesServer(steps))
+                kinds.push_back(asWords(QT_TRANSLATE_NOOP("text", "the replacement of a server")));
+            else if (each->is<action::Transfer>() && count == 1 && tells(steps, story::kTransferTimesOut) &&
+                     !tells(steps, story::kTakesOverLate))
+                kinds.push_back(asWords(QT_TRANSLATE_NOOP("text", "a failed handover")));
             else
                 kinds.push_back(count > 1 && several ? number(count) + asWords(several) : asWords(one));
         }
     }
     return kinds;
-}
-
-static bool tells(const std::vector<StoryStep>& steps, const char* sentence) {
-    return std::ranges::any_of(steps, [sentence](const StoryStep& each) { return story::says(each.text, sentence); });
 }
 
 /// A read through the log is a command too, and can be lost or stay unanswered.
@@ -178,7 +202,7 @@ static bool hasWrite(const StoryStep& step) {
 
 /// What a client has had to put up with. That says more than any list of faults. Empty if there is nothing like it.
 static std::string troubleOfClients(const std::vector<StoryStep>& steps) {
-    const auto isStale = [](const StoryStep& each) { return each.kind == StoryKind::violation; };
+    const auto isViolation = [](const StoryStep& each) { return each.kind == StoryKind::violation; };
     const auto isStuck = [](const StoryStep& each) {
         return each.kind == StoryKind::stuck && each.text.source == story::kSent;
     };
@@ -186,7 +210,7 @@ static std::string troubleOfClients(const std::vector<StoryStep>& steps) {
     const auto leavesWriteOpen = [](const StoryStep& each) {
         return story::says(each.text, story::kHasNoAnswer) && hasWrite(each);
     };
-    if (std::ranges::any_of(steps, isStale))
+    if (std::ranges::any_of(steps, isViolation))
         return asWords(QT_TRANSLATE_NOOP("text", "a stale read"));
     if (std::ranges::any_of(steps, losesWrite))
         return asWords(QT_TRANSLATE_NOOP("text", "a lost write"));
@@ -197,6 +221,20 @@ static std::string troubleOfClients(const std::vector<StoryStep>& steps) {
         return asWords(QT_TRANSLATE_NOOP("text", "a stalled write"));
     return tells(steps, story::kRedirects) ? asWords(QT_TRANSLATE_NOOP("text", "a client that is sent to the leader"))
                                            : "";
+}
+
+/// An election that the author has worked towards. Empty if there is none.
+static std::string notableElection(const std::vector<StoryStep>& steps, const std::vector<Action>& actions) {
+    if (std::ranges::any_of(steps, [&steps](const StoryStep& each) { return unseatsLeader(steps, each); }))
+        return asWords(QT_TRANSLATE_NOOP("text", "a returning server that unseats the leader"));
+    const auto isRefusedOnPurpose = [&actions](const StoryStep& step) {
+        return isRefusedForItsLog(step) && std::ranges::any_of(actions, [&step](const Action& each) {
+                   return each.is<action::Timeout>() && each.as<action::Timeout>()->server == step.servers.front();
+               });
+    };
+    return std::ranges::any_of(steps, isRefusedOnPurpose)
+               ? asWords(QT_TRANSLATE_NOOP("text", "a candidate with an outdated log"))
+               : "";
 }
 
 /// What has come of the actions, in a few words; empty if nothing stands out.
@@ -216,6 +254,29 @@ static std::string outcomeOf(const std::vector<StoryStep>& steps) {
     return isAboutApplyingAgain(steps) ? asWords(QT_TRANSLATE_NOOP("text", "a restart")) : "";
 }
 
+static std::vector<std::string> wordsWithOutcome(const std::vector<Action>& actions,
+                                                 const std::vector<StoryStep>& steps) {
+    std::vector<std::string> words = kindsOf(actions, steps);
+    // "A handover and a new election" would name one thing twice.
+    if (const std::string outcome = outcomeOf(steps);
+        !outcome.empty() && words.size() == 1 && std::ranges::none_of(actions, isOf<action::Transfer>))
+        words.push_back(outcome);
+    return words;
+}
+
+/// The point of a run comes last, and alone if many kinds of actions would bury it.
+static std::vector<std::string> wordsWithPoint(std::vector<Action> actions, const std::vector<StoryStep>& steps,
+                                               const std::string& point) {
+    constexpr std::size_t kMostBefore = 2;
+    // A forced timeout is only how the author has brought it about.
+    std::erase_if(actions, isOf<action::Timeout>);
+    std::vector<std::string> words = kindsOf(actions, steps);
+    if (words.size() > kMostBefore)
+        words.clear();
+    words.push_back(point);
+    return words;
+}
+
 Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
     for (const Action& action : actions) {
         if (Text title = titleOfAction(action); !title.empty())
@@ -231,24 +292,13 @@ Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
     // The stale read is named as what has come of the others.
     if (broken != steps.end())
         std::erase_if(done, isRead);
-    const std::string trouble = troubleOfClients(steps);
-    // A forced timeout is only how the author has brought that about.
-    if (!trouble.empty())
-        std::erase_if(done, isOf<action::Timeout>);
-    std::vector<std::string> words = kindsOf(done, steps);
-    if (words.empty() && trouble.empty())
+    std::string point = troubleOfClients(steps);
+    if (point.empty())
+        point = notableElection(steps, actions);
+    const std::vector<std::string> words =
+        point.empty() ? wordsWithOutcome(done, steps) : wordsWithPoint(done, steps, point);
+    if (words.empty())
         return {};
-    if (tells(steps, story::kTransferTimesOut) && !tells(steps, story::kTakesOverLate))
-        std::ranges::replace(words, asWords(kHandover), asWords(QT_TRANSLATE_NOOP("text", "a failed handover")));
-    if (constexpr std::size_t kMostBeforeTrouble = 2; !trouble.empty() && words.size() > kMostBeforeTrouble)
-        words = {trouble};
-    else if (!trouble.empty())
-        words.push_back(trouble);
-    // "A handover and a new election" would name one thing twice.
-    else if (const std::string outcome = outcomeOf(steps);
-             !outcome.empty() && words.size() == 1 &&
-             std::none_of(actions.begin(), actions.end(), isOf<action::Transfer>))
-        words.push_back(outcome);
     //: Before a list such as "a partition and 2 crashes"
     return {QT_TRANSLATE_NOOP("text", "Raft, step by step: %1"), {story::enumerated(words)}};
 }

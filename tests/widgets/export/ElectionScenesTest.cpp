@@ -77,7 +77,13 @@ TEST_F(ElectionScenes, TheCommitOfALearnerIsNotCountedAsAJointOne) {
            {"event": 126, "time": 1076408, "do": "stop", "server": 4},
            {"event": 138, "time": 1186009, "do": "submit", "server": "leader", "command": "set x 1"})",
         190);
-    EXPECT_EQ(factsAt("begins a joint").joint.value().index, 2U);
+    const scene::VideoScript video = gif();
+    std::set<raft::Index> counted;
+    for (std::size_t frame = 0; frame < video.frames.size(); ++frame) {
+        if (const auto joint = factsOf(video, frame).joint)
+            counted.insert(joint->index);
+    }
+    EXPECT_EQ(counted, std::set<raft::Index>{2});
     EXPECT_TRUE(has(texts(), "A majority is now 3 of 4, not 2 of 3. The stopped S1 still counts."));
     EXPECT_TRUE(has(textsOfGif(), "A majority is now 3 of 4, not 2 of 3."));
 }

@@ -52,7 +52,7 @@ TEST_F(StepsOfExports, AFigureKeepsTheVoteThatAStaleLogDoesNotGet) {
             {"at": 110, "do": "submit", "server": 3, "command": "set x 1"}, {"at": 200, "do": "stop", "server": 3},
             {"at": 210, "do": "restart", "server": 1}, {"at": 220, "do": "timeout", "server": 1}], "ends": {"main": 80}})")
              .value());
-    for (const char* words : {"S3 crashes", "gets no vote", "S2 wins"})
+    for (const char* words : {"S3 crashes", "gets no vote", "S2 times out, and wins"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << raft::listOf(texts(StepsFor::figure), "\n");
 }
 

@@ -10,6 +10,13 @@ namespace raftarium {
 class GestureScenes : public ActedScenes {
 protected:
     GestureScenes() { settings_.endsOnOutcome = true; }
+
+    void actOutdatedCandidate() {
+        act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 1}, )" + write(500, "x=2") +
+                R"(, {"at": 600, "do": "stop", "server": 3}, {"at": 610, "do": "restart", "server": 1},
+                {"do": "timeout", "server": 1})",
+            62);
+    }
 };
 
 TEST_F(GestureScenes, TwoClicksAtOneMomentMakeOnePartition) {
@@ -119,6 +126,38 @@ TEST_F(GestureScenes, ATitleDoesNotCallAReadAWrite) {
     EXPECT_EQ(source_->title(), "Raft, step by step: a read and a crash");
     act(write(500, "x=2") + crash, 90);
     EXPECT_EQ(source_->title(), "Raft, step by step: a crash and a write that survives without an answer");
+}
+
+TEST_F(GestureScenes, AVideoSaysWhyTheTermOfAnIsolatedServerRises) {
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "partition", "groups": [[4]]}, )" + write(420, "x=2") +
+            R"(, {"at": 1100, "do": "healAll"}, )" + write(1'900, "x=3"),
+        330, 4);
+    expectEverywhere("Each new attempt raises its term.");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a returning server that unseats the leader");
+}
+
+TEST_F(GestureScenes, ACandidateThatIsRefusedOnPurposeIsInTheTitle) {
+    actOutdatedCandidate();
+    EXPECT_EQ(source_->title(), "Raft, step by step: 2 crashes and a candidate with an outdated log");
+}
+
+TEST_F(GestureScenes, ALongSceneTakesNoExtraTimeForAsides) {
+    actOutdatedCandidate();
+    const scene::VideoScript video = gif();
+    EXPECT_LE(static_cast<int>(video.frames.size()), 44 * formatOf("a.gif")->rate);
+    EXPECT_TRUE(has(textsOfGif(), "the log of S1 is less up to date")) << raft::listOf(textsOfGif(), "\n");
+}
+
+TEST_F(GestureScenes, TheBoxOfAWriteGoesWithItsUntickedStep) {
+    act(write(300, "x=1") + ", " + write(400, "x=2"), 50);
+    const raft::Moment first = stepWith("x=1").moment;
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), first, false);
+    open(raft::withStory(run_, choice));
+    source_->go(stepWith("x=2").moment);
+    const raft::ClientFacts facts = source_->clientFacts().value();
+    ASSERT_EQ(facts.requests.size(), 1U);
+    EXPECT_EQ(facts.requests.front().request.command->value, "2");
 }
 
 } // namespace raftarium

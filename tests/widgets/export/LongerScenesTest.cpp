@@ -86,7 +86,7 @@ TEST_F(LongerScenes, AShortVideoKeepsEveryCommandOfItsAuthor) {
 TEST_F(LongerScenes, TheRoutineOfJointConsensusGivesWayToOtherActions) {
     actServerThatRejoins();
     EXPECT_FALSE(has(texts(), "appends the new")) << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(has(texts(), "An operator asks to add S1. S1 first gets the log as a learner"));
+    EXPECT_TRUE(has(texts(), "An operator asks to add S1. S1 catches up as a learner."));
 }
 
 TEST_F(LongerScenes, ElectionsAreNotCountedIfEarlierOnesHaveFailedUncounted) {
@@ -206,7 +206,8 @@ TEST_F(LongerScenes, AHandoverBeforeAPartitionIsOnlyHowTheSceneBegins) {
            {"at": 461.64, "do": "submit", "server": "leader", "command": "set zone west"},
            {"at": 854.312, "do": "healAll"})",
         218, 5);
-    EXPECT_EQ(source_->title(), "Raft, step by step: a handover and a partition");
+    EXPECT_EQ(source_->title(),
+              "Raft, step by step: a handover, a partition and a returning server that unseats the leader");
     EXPECT_FALSE(has({texts().back()}, "lacks")) << "its picture has equal logs";
 }
 
@@ -441,10 +442,10 @@ TEST_F(LongerScenes, AShortVideoKeepsAFailedElectionAndACommitButNoStraggler) {
            {"event": 142, "time": 1094822, "do": "healAll"},
            {"event": 172, "time": 1394663, "do": "submit", "server": "leader", "command": "set lamp on"})",
         186, 4);
-    for (const char* words : {"S1 asks for votes, but reaches no majority.", "door=shut and lamp=on are committed."})
+    for (const char* words : {"Each new attempt raises its term.", "door=shut and lamp=on are committed."})
         EXPECT_TRUE(has(textsOfGif(), words)) << raft::listOf(textsOfGif(), "\n");
     EXPECT_FALSE(has(texts(), "S2 has caught up"));
-    EXPECT_TRUE(has(textsOfGif(), "too few votes in term 4."));
+    EXPECT_TRUE(has(textsOfGif(), "cannot win term 4."));
     EXPECT_TRUE(has(texts(), "S1 catches up. door=shut and lamp=on are committed."));
 }
 

@@ -82,7 +82,7 @@ TEST_F(MemberScenes, ALoneVoterIsAMajorityAndItsNewServerALearner) {
         116, 1);
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
         EXPECT_TRUE(has(told, "only voter, and so a majority by itself")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "gets the log as a learner")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S2 catches up as a learner")) << raft::listOf(told, "\n");
         EXPECT_FALSE(has(told, "repairs"));
     }
 }
@@ -150,10 +150,9 @@ TEST_F(MemberScenes, ATitleNamesASnapshotAndANewLearner) {
 }
 
 TEST_F(MemberScenes, TheFirstClipBeginsAfterAnElectionThatIsLeftOut) {
-    act(write(300, "x=1") + R"(, {"at": 400, "do": "removeServer", "server": 1}, {"do": "stop", "server": 1},
-        {"at": 600, "do": "addServer", "server": 4}, )" +
-            write(900, "x=2"),
-        200, 3, R"({"jointConsensus": true})");
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "partition", "groups": [[4]]}, )" + write(420, "x=2") +
+            R"(, {"at": 1100, "do": "healAll"}, )" + write(1'900, "x=3"),
+        330, 4);
     ASSERT_FALSE(has(texts(), "wins term 1"));
     Slideshow show(settings_, {960, 540});
     ASSERT_TRUE(show.add(run_, false, always));

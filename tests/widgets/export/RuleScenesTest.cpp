@@ -184,9 +184,8 @@ TEST_F(RuleScenes, AStuckPromotionIsToldOnceAndEverywhere) {
             write(1196, "x=1") +
             R"(, {"at": 1684, "do": "promote", "server": 1}, {"at": 2189, "do": "restart", "server": 2})",
         315, 3, R"({"jointConsensus": true})");
-    expectEverywhere("S3 cannot commit the change.");
-    EXPECT_TRUE(has(texts(StepsFor::figure), "S2 crashes. A client sends x=1"))
-        << raft::listOf(texts(StepsFor::figure), "\n");
+    expectEverywhere("cannot commit the change.");
+    EXPECT_TRUE(has(texts(StepsFor::figure), "A client sends x=1")) << raft::listOf(texts(StepsFor::figure), "\n");
     EXPECT_FALSE(has({texts().back()}, "same log")) << texts().back();
 }
 

@@ -76,6 +76,8 @@ struct StageRoom {
     int indexes = 0;
     /// The least of `fillersIn` over all its moments.
     raft::Index fillers = 0;
+    /// Like `command`, for each of the first indexes by itself.
+    std::vector<double> commands{};
 
     friend bool operator==(const StageRoom&, const StageRoom&) = default;
 };

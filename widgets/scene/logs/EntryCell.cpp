@@ -71,7 +71,7 @@ static constexpr double kFieldGap = 8;
 static constexpr double kSheetEdge = 4;
 
 std::string_view cellWords(const EntryFact& entry, std::string_view command) {
-    if (!entry.isConfiguration)
+    if (!entry.isConfiguration || !command.empty())
         return entry.isNoOp ? "no-op" : command;
     if (entry.isJoint)
         return "old+new";
@@ -109,6 +109,21 @@ static std::string fittingWords(std::string_view words, double room, Font font, 
     return room < kLeastCut * font.size ? std::string() : elided(measure, words, font, room + 0.01);
 }
 
+/// Writes a key above its value, and returns whether both had room.
+static bool writeInTwoLines(Sketch& sketch, const Rect& cell, std::string_view words, Font font, Color ink) {
+    const std::size_t sign = words.find('=');
+    const auto fits = [&](std::string_view line) {
+        return sketch.measure().width(line, font) <= cell.width - kCellPadding / 2;
+    };
+    if (sign == std::string_view::npos || cell.height < 2.3 * font.size || !fits(words.substr(0, sign + 1)) ||
+        !fits(words.substr(sign + 1)))
+        return false;
+    const Point half{0, 0.56 * font.size};
+    sketch.centeredText(cell.center() - half, std::string(words.substr(0, sign + 1)), font, ink);
+    sketch.centeredText(cell.center() + half, std::string(words.substr(sign + 1)), font, ink);
+    return true;
+}
+
 /// Writes a term and the words that go with it.
 static void writeCell(Sketch& sketch, const Rect& cell, raft::Term number, std::string_view words, CellFonts fonts,
                       Color ink) {
@@ -120,6 +135,9 @@ static void writeCell(Sketch& sketch, const Rect& cell, raft::Term number, std::
     const bool isBeside = !term.empty() && cell.height < fonts.twoLines();
     const double room = cell.width - kCellPadding - (isBeside ? digits + kFieldGap : 0);
     const std::string shown = fittingWords(words, room, fonts.commandFont(), measure);
+    if (term.empty() && fonts.command > 0 && shown != words &&
+        writeInTwoLines(sketch, cell, words, fonts.commandFont(), ink))
+        return;
     Point termAt = cell.center();
     Point wordsAt = cell.center();
     if (!shown.empty() && isBeside) {

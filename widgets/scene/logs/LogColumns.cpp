@@ -60,12 +60,10 @@ public:
             highest = std::max(highest, server->persistent.log.lastTerm());
             widest = std::max(widest, widestCell(server->persistent.log, 1, geometry, measure));
         }
-        if (kept.command > 0) {
-            // A command that stands beside the term needs the term's field, too.
-            const double rest =
-                height < fonts_.twoLines() ? cellWidth(highest, ".", height, fonts_, measure) : 0.7 * text;
-            widest = std::max(widest, kept.command * fonts_.command + rest);
-        }
+        // A command that stands beside the term needs the term's field, too.
+        besideCommand_ = height < fonts_.twoLines() ? cellWidth(highest, ".", height, fonts_, measure) : 0.7 * text;
+        if (kept.command > 0)
+            widest = std::max(widest, kept.command * fonts_.command + besideCommand_);
         digits_ = measure.width(std::to_string(highest), {small_, Weight::bold});
         least_ = digits_ + 9 * geometry.texts.unit;
         usual_ = std::max({least_, height * 1.3, 34 * geometry.texts.unit});
@@ -84,7 +82,7 @@ public:
         return {columns * least_ + after, std::max(foreseen, columns * wide()) + after};
     }
 
-    void fit(raft::Index leastFolded, raft::Index back, raft::Index focus) {
+    void fit(raft::Index leastFolded, raft::Index back, raft::Index focus, bool isOfStory) {
         const raft::Index keptColumns = kept_.entries - std::min(kept_.entries, leastFolded);
         const double steady = room(leastFolded > 0) / static_cast<double>(std::max<raft::Index>(1, keptColumns));
         if (kept_.servers > 0 && geometry_.columns <= kept_.entries && steady >= least_) {
@@ -93,6 +91,9 @@ public:
             if (steady < commands_)
                 geometry_.fonts.command = std::max(std::min(fonts_.command, geometry_.texts.least),
                                                    std::floor(fonts_.command * steady / commands_));
+            if (isOfStory && leastFolded == 0 && kept_.commands.size() == kept_.entries &&
+                wantedStep(kept_.command) > steady)
+                fitEachColumn();
             return;
         }
         if (fits(leastFolded))
@@ -116,6 +117,7 @@ public:
     }
 
 private:
+    static constexpr double kLeastGap = 2;
     static constexpr double kWidestGap = 5;
 
     /// The step of a column where there is room to spare.
@@ -129,6 +131,34 @@ private:
         return static_cast<raft::Index>(std::max(1.0, room(true) / step));
     }
 
+    /// The least step of a column with a command of this width, which is relative to its font.
+    [[nodiscard]] double wantedStep(double command) const {
+        return std::max(least_, command * geometry_.fonts.command + besideCommand_ + kLeastGap);
+    }
+
+    /// Columns with short words leave their room to long commands. If that is not enough, only the longest are cut.
+    void fitEachColumn() {
+        std::vector<double> wanted;
+        for (const double command : kept_.commands)
+            wanted.push_back(wantedStep(command));
+        std::vector<double> ascending = wanted;
+        std::ranges::sort(ascending);
+        double left = room(false);
+        double most = ascending.back();
+        for (std::size_t i = 0; i < ascending.size(); ++i) {
+            most = std::min(ascending[i], left / static_cast<double>(ascending.size() - i));
+            left -= most;
+        }
+        const double spare = left / static_cast<double>(wanted.size());
+        for (const double step : wanted)
+            geometry_.ownSteps.push_back(std::min(step, most) + spare);
+        geometry_.cell.width =
+            geometry_.columnStep - std::min(kLeastGap + spare / 2, kWidestGap * geometry_.texts.unit);
+        // A number that is the same in every entry says less than the second line of a command.
+        if (most < ascending.back() && kept_.term == 1 && geometry_.cell.height >= fonts_.twoLines())
+            geometry_.fonts.term = 0;
+    }
+
     bool fits(raft::Index folded) {
         const double width = room(folded > 0);
         const auto all = static_cast<double>(geometry_.columns - folded);
@@ -137,9 +167,9 @@ private:
         const double forAgreed = width - (all - agreed) * commands_;
         if (step < commands_ && agreed > 0 && agreed < all && agreed * least_ <= forAgreed) {
             set(folded, forAgreed / agreed);
-            geometry_.narrowed = geometry_.common;
-            geometry_.narrowStep = std::exchange(geometry_.columnStep, commands_);
-            geometry_.cell.width = commands_ - gapIn(geometry_.narrowStep);
+            const double narrow = std::exchange(geometry_.columnStep, commands_);
+            geometry_.ownSteps.assign(static_cast<std::size_t>(geometry_.common - folded), narrow);
+            geometry_.cell.width = commands_ - gapIn(narrow);
             return true;
         }
         if (step >= least_)
@@ -148,11 +178,12 @@ private:
     }
 
     [[nodiscard]] double gapIn(double step) const {
-        return std::clamp((step - least_) / 4 + 2, 2.0, kWidestGap * geometry_.texts.unit);
+        return std::clamp((step - least_) / 4 + kLeastGap, kLeastGap, kWidestGap * geometry_.texts.unit);
     }
 
     void set(raft::Index folded, double step) {
-        geometry_.folded = geometry_.narrowed = folded;
+        geometry_.folded = folded;
+        geometry_.ownSteps.clear();
         geometry_.foldStep = folded > 0 ? block_ : 0;
         geometry_.columnStep = step;
         geometry_.cell.width = step - gapIn(step);
@@ -167,6 +198,8 @@ private:
     double small_;
     /// The width of the widest term in the small font.
     double digits_ = 0;
+    /// What a cell needs besides its command.
+    double besideCommand_ = 0;
     /// The least steps of a column with a term and with a command, the usual step, and that of all folded columns.
     double least_ = 0;
     double commands_ = 0;
@@ -217,7 +250,8 @@ void fitColumns(LogGeometry& geometry, const ShownLogs& logs, const Frame& frame
     if (const auto open = openMessage(frame); open && open->comparison)
         geometry.columns = std::clamp<raft::Index>(open->comparison->index + open->entries.size(), geometry.columns,
                                                    geometry.columns + kFarthest);
-    ColumnFitter(geometry, logs, frame.options.room, measure).fit(leastFolded, frame.columnsBack, indexInFocus(frame));
+    ColumnFitter(geometry, logs, frame.options.room, measure)
+        .fit(leastFolded, frame.columnsBack, indexInFocus(frame), frame.options.isOfStory);
 }
 
 } // namespace scene

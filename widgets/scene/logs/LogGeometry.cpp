@@ -3,31 +3,35 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 namespace scene {
+
+double LogGeometry::stepOf(raft::Index index) const {
+    if (index == 0 || index > folded + ownSteps.size())
+        return columnStep;
+    return index <= folded ? foldStep : ownSteps[static_cast<std::size_t>(index - folded - 1)];
+}
 
 double LogGeometry::indexToX(raft::Index index) const {
     const double left = cells.left() - scroll.x;
     if (index <= folded)
         return index == 0 ? left - columnStep : left;
-    const raft::Index lastNarrow = std::min(index - 1, std::max(narrowed, folded));
-    return left + foldStep + static_cast<double>(lastNarrow - folded) * narrowStep +
-           static_cast<double>(index - 1 - lastNarrow) * columnStep;
+    const raft::Index before = index - 1 - folded;
+    const raft::Index own = std::min<raft::Index>(before, ownSteps.size());
+    return std::accumulate(ownSteps.begin(), ownSteps.begin() + static_cast<std::ptrdiff_t>(own), left + foldStep) +
+           static_cast<double>(before - own) * columnStep;
 }
 
 Rect LogGeometry::cellAt(raft::Index index, double y) const {
-    const double step = index == 0          ? columnStep
-                        : index <= folded   ? foldStep
-                        : index <= narrowed ? narrowStep
-                                            : columnStep;
-    return {indexToX(index), y, step - (columnStep - cell.width), cell.height};
+    return {indexToX(index), y, stepOf(index) - (columnStep - cell.width), cell.height};
 }
 
 raft::Index LogGeometry::xToIndex(double x) const {
-    const bool isNarrow = narrowed > folded && x < indexToX(narrowed + 1);
-    const raft::Index first = (isNarrow ? folded : std::max(narrowed, folded)) + 1;
-    const double column =
-        std::floor((x - indexToX(first)) / (isNarrow ? narrowStep : columnStep)) + static_cast<double>(first);
+    raft::Index first = folded + 1;
+    while (first <= folded + ownSteps.size() && x >= indexToX(first + 1))
+        ++first;
+    const double column = std::floor((x - indexToX(first)) / stepOf(first)) + static_cast<double>(first);
     return static_cast<raft::Index>(std::clamp(column, 1.0, std::max(1.0, static_cast<double>(columns))));
 }
 

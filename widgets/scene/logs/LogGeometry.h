@@ -23,11 +23,11 @@ struct LogGeometry {
     raft::Index columns = 0;  ///< number of columns, including one for the next entry
     std::size_t rows = 0;
     LogScroll scroll;
-    /// The columns up to `folded` share one step, and the following ones up to `narrowed` have a step of their own.
+    /// The columns up to `folded` share one step.
     raft::Index folded = 0;
     double foldStep = 0;
-    raft::Index narrowed = 0;
-    double narrowStep = 0;
+    /// The steps of the first columns after those, if they differ from `columnStep`.
+    std::vector<double> ownSteps;
     /// The last index up to which all logs agree, if any columns are folded.
     raft::Index common = 0;
     /// How many columns after `columns` are scrolled out of sight.
@@ -35,6 +35,8 @@ struct LogGeometry {
     CellFonts fonts;
 
     [[nodiscard]] double rowGap() const { return rowStep - cell.height; }
+    /// From the left edge of this column to the next.
+    [[nodiscard]] double stepOf(raft::Index index) const;
     /// The place of an index in the row whose upper edge is at `y`.
     [[nodiscard]] Rect cellAt(raft::Index index, double y) const;
 

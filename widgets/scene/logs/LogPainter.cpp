@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/logs/LogPainter.h"
 
-#include "raftcore/story/ClientView.h"
 #include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/logs/ReplacedTag.h"
+#include "widgets/scene/logs/StoryLabel.h"
 
 namespace scene {
 
@@ -33,7 +33,7 @@ bool LogPainter::isCutAndEmpty(raft::Index index) const {
 void LogPainter::drawIndexes(double baseline) {
     // Where numbers are wide, only every second, fifth or tenth column gets one.
     const double widest = canvas_.measure.width(std::to_string(geometry_.columns), plain_) + 4;
-    const double step = geometry_.narrowed > geometry_.folded ? geometry_.narrowStep : geometry_.columnStep;
+    const double step = geometry_.ownSteps.empty() ? geometry_.columnStep : std::ranges::min(geometry_.ownSteps);
     const raft::Index every = widest <= step ? 1 : widest <= 2 * step ? 2 : widest <= 5 * step ? 5 : 10;
     for (raft::Index index = firstIndex(); index <= lastIndex(); ++index) {
         const std::string text = std::to_string(index);
@@ -97,15 +97,6 @@ void LogPainter::drawBlock(const Id& id, const raft::Log& log, double y, const R
     addPart(id, seen);
 }
 
-/// Whether this committed entry is a compare-and-set that has changed nothing.
-static bool isFailedSwap(const raft::Log& log, raft::Index index) {
-    const raft::Command* command = log.at(index).command();
-    if (!command || command->kind != raft::CommandKind::compareAndSet)
-        return false;
-    std::optional<raft::Store> store = raft::storeAfter(log, index - 1);
-    return store && store->apply(*command, index).kind != raft::ResultKind::done;
-}
-
 void LogPainter::drawCell(const raft::ServerState& server, raft::Index index, double y) {
     const Rect whole = geometry_.cellAt(index, y);
     const Rect seen = whole.intersected(geometry_.cells);
@@ -115,14 +106,10 @@ void LogPainter::drawCell(const raft::ServerState& server, raft::Index index, do
     const Id id = entryId(server.id, index);
     cells_.show(id);
     const bool isWhole = seen.width > whole.width - 0.5 && seen.height > whole.height - 0.5;
-    // Its new value would be read as the latest one. In the window, a click tells more.
-    const bool hasFailed = frame_.options.isOfStory &&
-                           entryState(server, frame_.cluster, index) != EntryState::uncommitted &&
-                           isFailedSwap(server.persistent.log, index);
     drawEntry(
         cells_, seen,
         entryFact(frame_.cluster, index, entry, shownState(entryState(server, frame_.cluster, index), frame_.options)),
-        hasFailed ? canvas_.words.say(QT_TRANSLATE_NOOP("text", "cas failed")) : shortCommand(entry),
+        frame_.options.isOfStory ? storyLabel(frame_.cluster, server, index, canvas_.words) : shortCommand(entry),
         isWhole ? geometry_.fonts : CellFonts());
     addPart(id, seen);
 }

@@ -93,7 +93,8 @@ public:
                      cellFonts(), words_);
     }
     void configuration(const Rect& place) const {
-        drawEntry(sketch_, cellIn(place), {1, example_.term, EntryState::uncommitted, true}, {}, cellFonts());
+        // Their words differ, but all have the ring.
+        drawEntry(sketch_, cellIn(place), {1, example_.term, EntryState::uncommitted, true}, {}, {cellFonts().term, 0});
     }
     void progress(const Rect& place) const {
         const Point middle = place.center();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/story/ClientView.h"
+#include "raftcore/story/ClientFacts.h"
 #include "raftcore/values/Typesetting.h"
 #include "widgets/scene/frame/FrameMaker.h"
 #include "widgets/scene/frame/Narration.h"

@@ -7,6 +7,7 @@
 #include "widgets/scene/frame/TextSizes.h"
 #include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/logs/ShownLogs.h"
+#include "widgets/scene/logs/StoryLabel.h"
 #include "widgets/scene/stage/Badges.h"
 
 namespace scene {
@@ -27,6 +28,9 @@ constexpr double kRowValues = 155;
 /// The height of a text below the stage. The least has room for two lines of a sentence.
 constexpr double kLeastTextBelow = 106;
 constexpr double kMostTextBelow = 170;
+
+/// In longer logs, no column has room for a command.
+constexpr raft::Index kMostColumnsMeasured = 16;
 
 /// The share of the width that a text beside the stage takes.
 constexpr double kTextColumn = 0.3;
@@ -64,6 +68,15 @@ void SlideSurvey::addMoment(const raft::Cluster& cluster) {
         for (const EntryFact& entry : fact.tail) {
             const std::string command = log.has(entry.index) ? shortCommand(log.at(entry.index)) : std::string();
             room.command = std::max(room.command, measure_.width(cellWords(entry, command), font) / font.size);
+        }
+        const raft::Index last = std::min(log.lastIndex(), kMostColumnsMeasured);
+        room.commands.resize(std::max(room.commands.size(), static_cast<std::size_t>(last)));
+        for (raft::Index index = log.baseIndex() + 1; index <= last; ++index) {
+            const std::string label = storyLabel(cluster, cluster.server(fact.id), index, words_);
+            double& widest = room.commands[static_cast<std::size_t>(index - 1)];
+            widest =
+                std::max(widest, measure_.width(cellWords(entryFact(cluster, index, log.at(index), {}), label), font) /
+                                     font.size);
         }
     }
 }

@@ -183,6 +183,15 @@ static LeadIns textsOfRounds(const raft::BranchHistory& history, const std::map<
     return texts;
 }
 
+/// A client's first command or, if there is none, an operator's request.
+static std::optional<raft::EventIndex> requestBetween(const raft::BranchHistory& history, raft::EventIndex from,
+                                                      raft::EventIndex end) {
+    if (const auto command = firstMarked(history, from, end, raft::mark::kClient))
+        return command;
+    const auto action = history.previous(end, {raft::mark::kAction});
+    return action >= from ? action : std::nullopt;
+}
+
 LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Timeline& timeline, const Words& words) {
     const raft::BranchHistory& history = timeline.history();
     LeadIns texts;
@@ -204,8 +213,7 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     const bool deposes = (outcome.marks & raft::mark::kStepDown) != 0 || !step.parts.stepDown.empty();
     // The text before may have told of the candidacy.
     const bool isTold = from > 0 && (history.record(from - 1).marks & raft::mark::kElection) != 0;
-    const auto command =
-        step.parts.sending.empty() ? std::nullopt : firstMarked(history, from, last, raft::mark::kClient);
+    const auto command = step.parts.sending.empty() ? std::nullopt : requestBetween(history, from, last);
     const bool tellsRounds = !command && !isTold && (endsElection || (deposes && !hasCandidateAfter(history, from)));
     std::map<raft::Term, Round> rounds = tellsRounds ? roundsIn(history, from, last) : std::map<raft::Term, Round>();
     // A later election can begin before the last answer of this one arrives.

@@ -363,7 +363,11 @@ private:
     bool fits(int round) {
         arrange();
         hurry(round < kFirstDeepRound ? kBriefMove : kHastyMove);
-        return lengthOf(beats_, plan_) <= plan_.longest;
+        return lengthOf(beats_, plan_) <= (round == 0 ? aimedLength() : plan_.longest);
+    }
+    /// A scene with many actions may take longer than usual for its steps, but not for asides or slow messages.
+    [[nodiscard]] double aimedLength() const {
+        return std::min(std::max(ScriptPlan().longest, plan_.shortest), plan_.longest);
     }
 
     /// Cuts until the video is short enough. Then it takes back the cuts for which there is time after all.
@@ -424,11 +428,14 @@ private:
         setStills(kUsualOverlap);
         if (plan_.speed)
             return;
-        if (const double length = lengthOf(beats_, plan_); length > plan_.longest)
-            reachLength(beats_, plan_, plan_.longest, {kHastyMove, kLongestMove}, [this](double most) { hurry(most); });
-        else if (length < plan_.shortest)
+        if (const double length = lengthOf(beats_, plan_); length > aimedLength()) {
+            hurry(kBriefMove);
+            const double seconds = std::clamp(lengthOf(beats_, plan_), aimedLength(), plan_.longest);
+            reachLength(beats_, plan_, seconds, {kHastyMove, kLongestMove}, [this](double most) { hurry(most); });
+        } else if (length < plan_.shortest) {
             reachLength(beats_, plan_, plan_.shortest, {1, 1 + plan_.shortest - length},
                         [this](double times) { setStills(kUsualOverlap, times); });
+        }
         // A picture that stands still for the whole of a long text looks broken, so its messages take that time.
         for (Beat& beat : beats_) {
             const double spare = std::min(beat.still - kLongStill, beat.way.secondsAt(kCrawlingMessages) - beat.moves);

@@ -6,6 +6,7 @@
 #include "widgets/scene/frame/LinkWords.h"
 #include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/logs/EntryFates.h"
+#include "widgets/scene/logs/EntryKey.h"
 #include "widgets/scene/logs/LogPainter.h"
 #include "widgets/scene/logs/MessageBanner.h"
 #include "widgets/scene/picture/Joining.h"
@@ -17,8 +18,6 @@
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageKey.h"
 #include "widgets/scene/stage/StageWords.h"
-
-#include <span>
 
 // What stands around the cells: indexes, the bracket, labels, answers, the open message and hints.
 
@@ -549,53 +548,6 @@ private:
                    {left, y - 3 - height, right - left, height}, y);
     }
 
-    /// A key has one sample for entries that are known to be committed, whether they are applied or not.
-    [[nodiscard]] bool hasEntry(EntryState look) const {
-        const auto isSo = [look](const EntryFact& each) {
-            return (each.state == EntryState::applied ? EntryState::known : each.state) == look;
-        };
-        return std::any_of(facts_.servers.begin(), facts_.servers.end(), [&](const ServerFact& each) {
-            return std::any_of(each.tail.begin(), each.tail.end(), isSo);
-        });
-    }
-
-    /// At the right end of the foot, as much as there is room for behind `from`.
-    void drawEntryKey(double from) {
-        // The longest log can be all snapshot.
-        const auto holder = std::ranges::find_if(logs_.servers, [](const auto& server) {
-            return server->persistent.log.has(server->persistent.log.lastIndex());
-        });
-        const raft::Log& longest = logs_.longest();
-        const raft::Log& log =
-            longest.has(longest.lastIndex()) || holder == logs_.servers.end() ? longest : (*holder)->persistent.log;
-        const double sample = 1.25 * plain_.size;
-        Point at{rows_.foot.right(), rows_.foot.center().y};
-        if (!needsEntryKey(frame_) || !log.has(log.baseIndex() + 1))
-            return;
-        const auto takeRoom = [&](const std::string& text, double before) {
-            const double left = at.x - before - canvas_.measure.width(text, plain_) - plain_.size / 2 - 0.1;
-            at.x = left >= from ? left : at.x;
-            return left >= from;
-        };
-        // Where room is short, the looks that the logs have come first.
-        auto key = kEntryKey;
-        std::stable_partition(key.begin(), key.end(), [this](const auto& each) { return hasEntry(each.first); });
-        std::size_t count = 0;
-        while (count < key.size() && takeRoom(canvas_.words.say(key[count].second), sample))
-            ++count;
-        std::sort(key.begin(), key.begin() + static_cast<std::ptrdiff_t>(count),
-                  [](const auto& a, const auto& b) { return a.first < b.first; });
-        words_.show({});
-        if (const std::string fields = canvas_.words.say(kEntryFields);
-            count == kEntryKey.size() && takeRoom(fields, 0))
-            at.x = write(fields, at, rows_.foot.right(), plain_, theme_.soft);
-        for (const auto& [state, name] : std::span(key).first(count)) {
-            drawEntry(words_, around(at + Point{plain_.size / 2, 0}, 0.9 * plain_.size, plain_.size),
-                      {1, log.termAt(log.baseIndex() + 1), state}, {}, {});
-            at.x = write(canvas_.words.say(name), at + Point{sample, 0}, rows_.foot.right(), plain_, theme_.soft);
-        }
-    }
-
     /// A text for each side of a partition. If three or more have too little room, only the majority is named.
     [[nodiscard]] std::vector<std::string> wordsOfSides() const {
         const Words& words = canvas_.words;
@@ -660,8 +612,12 @@ private:
             add({Subject::condition, 0, 0, 0}, links, Weight::medium, theme_.ink);
         if (frame_.hint.empty())
             add({Subject::hint, 0, 0, 0}, shownHint(facts_, frame_, words), Weight::medium, theme_.ink);
-        if (!details_.nextIndex && !details_.matchIndex)
-            return drawEntryKey(at.x);
+        if (!details_.nextIndex && !details_.matchIndex) {
+            if (needsEntryKey(frame_))
+                drawEntryKey(words_, {at.x, rows_.foot.y, rows_.foot.right() - at.x, rows_.foot.height}, facts_, logs_,
+                             geometry_.fonts.term > 0, plain_, words);
+            return;
+        }
         words_.show({});
         if (const std::string note = progressNote(frame_, words); fits(note, plain_, rows_.foot.right() - at.x))
             words_.centeredText({rows_.foot.right(), at.y}, note, plain_, theme_.soft, Anchor::right);

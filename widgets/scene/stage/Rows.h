@@ -9,6 +9,9 @@
 /// The stage in rows: a server per row, with its whole log.
 namespace scene {
 
+/// The room below the last row, in rows.
+inline constexpr double kBelowLastRow = 0.17;
+
 /// The height of a row depends only on the number of servers and on the picture's size. Each has a gap above it, in
 /// which a message can open without moving anything.
 StageLayout rowsLayout(const StageFacts& facts, const ShownLogs& logs, const Frame& frame, const Canvas& canvas);
@@ -28,8 +31,8 @@ inline Font labelFont(const LogGeometry& logs, Weight weight) {
 
 /// A narrow figure has no labels. A learner, and whoever takes part in an election, has words behind the logs instead.
 inline bool needsRoleWords(const ServerFact& fact) {
-    return fact.health != Health::stopped &&
-           (!fact.votes.empty() || fact.showsVote() || fact.membership == Membership::learner);
+    return fact.membership == Membership::learner ||
+           (fact.health != Health::stopped && (!fact.votes.empty() || fact.showsVote()));
 }
 
 /// Whether they have room for two lines.

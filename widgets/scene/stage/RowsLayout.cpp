@@ -40,7 +40,6 @@ void divideHeight(RowsPlaces& rows, std::size_t clients, const Rect& area) {
     constexpr double kGapForMessage = 2.1;
     constexpr double kAroundTerm = 0.75;
     // In rows.
-    constexpr double kBelowLastRow = 0.17;
     constexpr double kCellInLowRow = 0.72;
     constexpr double kCellInHighRow = 0.68;
     constexpr double kMostRowsCounted = 8.0;

@@ -4,6 +4,7 @@
 #include "raftcore/check/DefectText.h"
 #include "raftcore/simulation/Parting.h"
 #include "widgets/scene/logs/EntryCell.h"
+#include "widgets/scene/logs/EntryKey.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/ClientGlyph.h"

@@ -11,18 +11,6 @@ namespace scene {
 Layer stageWords(const StageFacts& facts, const Frame& frame, const StageLayout& layout, const Division& division,
                  const Canvas& canvas);
 
-inline constexpr const char* kEntryFields = QT_TRANSLATE_NOOP("text", "Entries: term, command");
-/// The looks of an entry, with their names for a key.
-inline constexpr std::array<std::pair<EntryState, const char*>, 3> kEntryKey{
-    {{EntryState::uncommitted, QT_TRANSLATE_NOOP("text", "not committed")},
-     {EntryState::committed, QT_TRANSLATE_NOOP("text", "committed, server unaware")},
-     {EntryState::known, QT_TRANSLATE_NOOP("text", "committed")}}};
-
-/// A slide or a video has no legend, and nobody to explain its entries.
-inline bool needsEntryKey(const Frame& frame) {
-    return frame.options.presentation && !frame.options.inWindow && !frame.options.lesson.isOpen;
-}
-
 /// A one-line hint on what to do next, if the cluster needs one: no server is running, or nothing happens by itself.
 /// Otherwise empty.
 raft::Text stageHint(const StageFacts& facts);

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/simulation/Cluster.h"
+
+#include <optional>
+
+// What the entries of a log do to a store. They are applied again to find that out.
+
+namespace raft {
+
+/// The values after a log's entries up to `last`. None if its beginning is compacted, or far back.
+std::optional<Store> storeAfter(const Log& log, Index last);
+/// Whether this entry is a compare-and-set that is known to change nothing.
+bool isFailedSwap(const Log& log, Index index);
+
+} // namespace raft

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/folding/FoldedChanges.h"
+
+#include "raftcore/story/Members.h"
+#include "raftcore/story/Names.h"
+#include "raftcore/story/folding/StepTexts.h"
+
+#include <algorithm>
+
+namespace raft::story {
+namespace {
+
+using Kind = StoryKind;
+
+constexpr const char* kVotersAfterJoint = QT_TRANSLATE_NOOP("text", "After a joint configuration, %1 are the voters.");
+
+/// The sentence of a step that says who joins as a learner; empty if it has none.
+Text learnersIn(const StoryStep& step) {
+    const Text& last = step.text.next.empty() ? step.text : step.text.next.back();
+    return last.source == kFirstLearner || last.source == kFirstLearners ? last : Text();
+}
+
+/// Whether the first of these steps is a request for a change, and the leader takes it up.
+bool beginsChange(StepRun steps) {
+    const bool isTakenUp = steps.size() > 1 && steps[1].event == steps[0].event &&
+                           steps[1].kind == Kind::configuration && !isChangeRefusal(steps[1].text);
+    return steps[0].kind == Kind::action && (isTakenUp || !learnersIn(steps[0]).empty());
+}
+
+bool isRoutinePhase(const StoryStep& step) {
+    const Text& text = step.text;
+    return (text.source == kBeginsJoint || text.source == kEndsJoint || !learnersIn(step).empty()) &&
+           step.kind == Kind::configuration && !says(text, kChangeIsStuck) && !says(text, kLeadsWithoutVote);
+}
+
+/// The steps from a request, with which these begin, to its commit. Empty if anything else comes between.
+StepRun undisturbedChange(StepRun steps, const IsPinned& isPinned) {
+    bool hasLearners = !learnersIn(steps.front()).empty();
+    bool isJoint = false;
+    for (std::size_t i = 1; i < steps.size() && !isPinned(steps[i - 1].event); ++i) {
+        const StoryStep& step = steps[i];
+        if (step.text.source == kChangeCommitted)
+            return isJoint ? steps.first(i + 1) : StepRun();
+        // Learners catch up before the joint phase. A catch-up with more to say is a repair.
+        const bool isLearning = hasLearners && !isJoint && step.kind == Kind::caughtUp && !says(step.text, kHasDeleted);
+        if (!isLearning && !isRoutinePhase(step))
+            break;
+        hasLearners = hasLearners || !learnersIn(step).empty();
+        isJoint = isJoint || step.text.source == kBeginsJoint;
+    }
+    return {};
+}
+
+StoryStep changeAsOne(StepRun run) {
+    const StoryStep& commit = run.back();
+    StoryStep all{commit.event, commit.time, Kind::action, firstSentenceOf(run.front().text), run.front().servers};
+    for (const StoryStep& step : run) {
+        if (const Text learners = learnersIn(step); !learners.empty())
+            addSentences(all.text,
+                         {learners.source == kFirstLearner ? QT_TRANSLATE_NOOP("text", "%1 catches up as a learner.")
+                                                           : QT_TRANSLATE_NOOP("text", "%1 catch up as learners."),
+                          learners.arguments});
+    }
+    addSentences(all.text, {kVotersAfterJoint, commit.text.arguments});
+    // The request has just said who is to leave.
+    for (const Text& aside : commit.text.next) {
+        if (aside.source != kIsRemoved && aside.source != kAreRemoved)
+            addSentences(all.text, aside);
+    }
+    return all;
+}
+
+} // namespace
+
+Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned) {
+    std::vector<std::size_t> changes;
+    std::vector<std::size_t> otherActions;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        // Shutting a removed server down only completes its change.
+        if (steps[i].kind == Kind::action && steps[i].text.source != kIsShutDown)
+            (beginsChange(StepRun(steps).subspan(i)) ? changes : otherActions).push_back(i);
+    }
+    // The story is about its first change, if that is its last action or if it has only changes.
+    if (!changes.empty() && (otherActions.empty() || (changes.size() == 1 && otherActions.back() < changes.front())))
+        changes.erase(changes.begin());
+    Steps result;
+    for (std::size_t i = 0; i < steps.size();) {
+        const StepRun change =
+            std::ranges::contains(changes, i) ? undisturbedChange(StepRun(steps).subspan(i), isPinned) : StepRun();
+        result.push_back(change.empty() ? steps[i] : changeAsOne(change));
+        i += std::max<std::size_t>(1, change.size());
+    }
+    return result;
+}
+
+bool tellsWholeChange(const StoryStep& step) { return says(step.text, kVotersAfterJoint); }
+
+void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
+    bool isDisturbed = true;
+    StoryStep* end = nullptr;
+    for (StoryStep& step : steps) {
+        isDisturbed =
+            step.text.source != kBeginsJoint && (isDisturbed || step.kind == Kind::action || step.kind == Kind::leader);
+        end = step.text.source == kEndsJoint ? &step : end;
+        if (end && !isDisturbed && !says(end->text, kLeadsWithoutVote) &&
+            (step.text.source == kChangeCommitted || &step == &steps.back()))
+            std::exchange(end, nullptr)->kind = Kind::detail;
+        end = step.text.source == kBeginsJoint ? nullptr : end;
+    }
+    const auto beginsJoint = [](const StoryStep& each) { return each.text.source == kBeginsJoint; };
+    if (std::count_if(steps.begin(), steps.end(), beginsJoint) > 1)
+        std::erase_if(steps, [&isPinned](const StoryStep& each) {
+            return each.text.source == kEndsJoint && each.kind == Kind::detail && !isPinned(each.event);
+        });
+}
+
+} // namespace raft::story

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/story/folding/Folding.h"
+#include "raftcore/story/folding/StepRuns.h"
+
+// The passes that fold changes of members.
+
+namespace raft::story {
+
+/// One click starts up to five steps, which would push the author's other actions out of a figure or a video. So a
+/// joint change that nothing disturbs becomes one step, unless the story is about it.
+Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned);
+/// Whether this is such a step. Its first sentence is the request, and its moment that of the commit.
+bool tellsWholeChange(const StoryStep& step);
+/// The end of a joint phase is a detail, unless somebody acts or is elected during the change. Then it matters
+/// whose votes count. A story with several changes leaves that detail out.
+void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned);
+
+} // namespace raft::story

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/history/scenario/Recording.h"
+#include "tests/widgets/export/ActedScenes.h"
+#include "widgets/scene/stage/DiscWords.h"
+
+// Scenes in which a change of members is one action among others.
+
+namespace raftarium {
+
+class ChangeScenes : public ActedScenes {
+protected:
+    ChangeScenes() { settings_.endsOnOutcome = true; }
+
+    static constexpr const char* kJoint = R"({"jointConsensus": true})";
+    static std::string add(int time, int server) {
+        return R"({"do": "addServer", "voting": true, "at": )" + std::to_string(time) + R"(, "server": )" +
+               std::to_string(server) + "}";
+    }
+    static std::string stop(int time, int server) {
+        return R"({"do": "stop", "at": )" + std::to_string(time) + R"(, "server": )" + std::to_string(server) + "}";
+    }
+    void actGrowthAndCrashes() {
+        act(write(300, "x=1") + ", " + add(400, 4) + ", " + stop(800, 1) + ", " + write(900, "x=2") + ", " +
+                stop(1'100, 2) + ", " + write(1'200, "x=3"),
+            190, 3, kJoint);
+    }
+    void actDemotionsAndCrashes() {
+        act(R"({"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "learners": [5], "method": "joint"},
+               {"at": 500, "do": "changeConfiguration", "voters": [2, 3, 4], "learners": [1, 5], "method": "joint"}, )" +
+                stop(700, 1) + ", " + stop(700, 5) + ", " + write(800, "x=1"),
+            190, 5, kJoint);
+    }
+};
+
+TEST_F(ChangeScenes, AChangeThatOnlyPreparesTheSceneIsOneStep) {
+    actGrowthAndCrashes();
+    EXPECT_EQ(stepWith("add S4").text,
+              "An operator asks to add S4. S4 catches up as a learner. After a joint configuration, S1, S2, S3 and S4 "
+              "are the voters. A majority is now 3 of 4, not 2 of 3.");
+    EXPECT_EQ(history().stateAfter(stepWith("add S4").moment.events).committed().lastIndex(), 4U);
+    EXPECT_FALSE(has(texts(), "begins a joint configuration")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ChangeScenes, TheActionsAfterAChangeGetTheirOwnPanels) {
+    actGrowthAndCrashes();
+    const Texts panels = texts(StepsFor::figure);
+    for (const char* words : {"An operator asks to add S4.", "S1 crashes.", "A client sends x=2", "S2 crashes."})
+        EXPECT_TRUE(std::ranges::any_of(panels, [words](const std::string& each) { return each.starts_with(words); }))
+            << raft::listOf(panels, "\n");
+}
+
+TEST_F(ChangeScenes, AVideoTellsOfTheRequestWhileTheChangeIsUnderWay) {
+    actGrowthAndCrashes();
+    const auto isJoint = [](const raft::Cluster& cluster) { return !cluster.server(3).configuration.outgoing.empty(); };
+    EXPECT_EQ(textsWhile(isJoint), std::set<std::string>{"An operator asks to add S4."});
+}
+
+TEST_F(ChangeScenes, ARunAboutChangesTellsThePhasesOfTheFirst) {
+    act(write(300, "x=1") + ", " + add(400, 4) + ", " + add(800, 5), 220, 3, kJoint);
+    EXPECT_TRUE(has(texts(), "(old voters: S1, S2 and S3; new voters: S1, S2, S3 and S4)"));
+    EXPECT_TRUE(stepWith("add S5").text.contains("After a joint configuration")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ChangeScenes, AChangeKeepsItsPhasesIfSomebodyActsDuringIt) {
+    act(write(300, "x=1") + ", " + add(400, 4) + ", " + stop(405, 1) + ", " + stop(900, 2), 150, 3, kJoint);
+    EXPECT_TRUE(has(texts(), "begins a joint configuration")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ChangeScenes, AChangeKeepsItsPhasesIfTheAuthorHasTickedOne) {
+    actGrowthAndCrashes();
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), source_->moment(history().actions()[1].event + 1), true);
+    open(raft::withStory(run_, choice));
+    EXPECT_TRUE(has(texts(), "S4 first gets the log as a learner")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ChangeScenes, AnEntryNamesTheVoterThatComesOrGoes) {
+    actGrowthAndCrashes();
+    EXPECT_GT(std::ranges::count(wordsOfFigure(), "+S4"), 0);
+    actDemotionsAndCrashes();
+    const Texts words = wordsOfFigure();
+    EXPECT_GT(std::ranges::count(words, "−S5"), 0);
+    EXPECT_GT(std::ranges::count(words, "−S1"), 0);
+}
+
+TEST_F(ChangeScenes, LearnersThatCrashTogetherAreBothSaidToBeLearners) {
+    actDemotionsAndCrashes();
+    expectEverywhere("S1 and S5 crash. They are only learners, so no majority needs them.");
+}
+
+TEST_F(ChangeScenes, ShortEntriesLeaveTheirRoomToALongCommand) {
+    act(write(300, "region=eu") + ", " + stop(400, 1) + R"(, {"at": 500, "do": "addServer", "server": 4},
+        {"at": 700, "do": "changeConfiguration", "voters": [2, 3, 4], "method": "joint"}, )" +
+            write(702, "ttl=30"),
+        150, 3, kJoint);
+    const Texts words = wordsOfFigure();
+    EXPECT_GT(std::ranges::count(words, "region=eu"), 0);
+    EXPECT_FALSE(has(words, "…")) << raft::listOf(words, "\n");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and the replacement of a server");
+}
+
+TEST_F(ChangeScenes, AStoppedLearnerIsStillCalledALearner) {
+    actDemotionsAndCrashes();
+    static_cast<void>(source_->picture(steps().back().moment, source_->look({960, 540}, {scene::Part::stage}), true));
+    const scene::StageFacts facts = scene::factsOf(source_->maker().frame());
+    ASSERT_EQ(facts.find(5)->health, scene::Health::stopped);
+    EXPECT_EQ(scene::roleWord(*facts.find(5), scene::Words()), "learner");
+}
+
+TEST_F(ChangeScenes, TheReasonForAStuckChangeIsNotGivenTwiceInARow) {
+    act(stop(300, 1) + R"(, {"at": 400, "do": "removeServer", "server": 2}, )" + write(401, "x=1"), 70, 3, kJoint);
+    const auto givesReason = [](const std::string& each) { return each.contains("needs both majorities"); };
+    EXPECT_EQ(std::ranges::count_if(texts(), givesReason), 1) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ChangeScenes, InARunOfOneTermALongCommandTakesTwoLines) {
+    act(write(300, "owner=ann") + ", " + add(400, 4) + ", " + stop(800, 1) + ", " + write(900, "owner=bob") + ", " +
+            stop(1'100, 2) + ", " + write(1'200, "owner=eve"),
+        190, 3, kJoint);
+    const Texts words = wordsOfFigure();
+    EXPECT_GT(std::ranges::count(words, "owner="), 0);
+    EXPECT_GT(std::ranges::count(words, "eve"), 0);
+    EXPECT_FALSE(has(words, "…")) << raft::listOf(words, "\n");
+}
+
+} // namespace raftarium

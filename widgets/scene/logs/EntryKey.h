@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "widgets/scene/frame/StageFacts.h"
+#include "widgets/scene/logs/ShownLogs.h"
+#include "widgets/scene/picture/Sketch.h"
+#include "widgets/scene/picture/Words.h"
+
+#include <array>
+
+/// The key that explains the looks of entries.
+namespace scene {
+
+inline constexpr const char* kEntryFields = QT_TRANSLATE_NOOP("text", "Entries: term, command");
+/// The looks of an entry, with their names for a key.
+inline constexpr std::array<std::pair<EntryState, const char*>, 3> kEntryKey{
+    {{EntryState::uncommitted, QT_TRANSLATE_NOOP("text", "not committed")},
+     {EntryState::committed, QT_TRANSLATE_NOOP("text", "committed, server unaware")},
+     {EntryState::known, QT_TRANSLATE_NOOP("text", "committed")}}};
+
+/// A slide or a video has no legend, and nobody to explain its entries.
+inline bool needsEntryKey(const Frame& frame) {
+    return frame.options.presentation && !frame.options.inWindow && !frame.options.lesson.isOpen;
+}
+
+/// Draws as much of the key as there is room for, at the right end of this line. `hasTerms` is whether the cells show
+/// their terms.
+void drawEntryKey(Sketch& sketch, const Rect& line, const StageFacts& facts, const ShownLogs& logs, bool hasTerms,
+                  Font font, const Words& words);
+
+} // namespace scene
