@@ -147,6 +147,12 @@ ClientFacts ClientView::factsOf(const Cluster& cluster, Time time) const {
             continue;
         const Time until = request.status == RequestStatus::waiting ? time : request.ended;
         const WriteFate fate = request.status == RequestStatus::unknown ? fateOf(traced, cluster) : WriteFate::open;
+        // After a repair, the same question has got a new answer, and the old one would spoil that.
+        std::erase_if(facts.requests, [&](const SeenRequest& old) {
+            return old.isOutOfDate && request.status == RequestStatus::answered &&
+                   old.request.server == request.server && *old.request.command == *request.command &&
+                   hasChangedSince(old.request.endedIn, cluster);
+        });
         facts.requests.push_back({request, until - request.submitted, fate, traced.isOutOfDate});
     }
     for (const Span& each : outages_) {

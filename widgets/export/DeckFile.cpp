@@ -160,12 +160,13 @@ private:
         Film film = show_.clip(position, rate);
         // The poster shows the first frame before the clip, and the still shows the last one after it.
         film.front().frames = film.back().frames = 1;
+        const Slide* before = position > 0 ? &show_.slides()[position - 1] : nullptr;
         // The title has no stage to begin with.
-        if (show_.slides()[position - 1].text)
+        if (before && before->text)
             film.erase(film.begin());
         for (Shot& shot : film)
             shot.picture = [whole = shot.picture] { return stageAlone(whole()); };
-        const bool goesOn = show_.slides()[position - 1].run == show_.slides()[position].run;
+        const bool goesOn = before && before->run == show_.slides()[position].run;
         picture.poster = goesOn ? lastStill_ : pngFile(toImage(film.front().picture().sheet, pixels));
         if (auto written = writeClip(film, {.size = pixels, .rate = rate}, format, clipPath_, shown_, progress);
             !written)
@@ -193,8 +194,9 @@ raft::Expected<void> writeDeck(const Slideshow& show, const QString& path, const
     const std::vector<Slide>& slides = show.slides();
     const scene::Canvas canvas = show.canvas();
     const scene::Theme& theme = canvas.theme;
+    const std::string title = slides.front().text ? slides.front().title : slides.front().run->source->title();
     pptx::Writer writer(path, shown,
-                        {QString::fromStdString(slides.front().title), languageTag(QLocale(spokenLanguage()).name()),
+                        {QString::fromStdString(title), languageTag(QLocale(spokenLanguage()).name()),
                          toQColor(theme.stage), toQColor(theme.window), toQColor(theme.ink), toQColor(theme.soft),
                          toQColor(theme.accent)});
     DeckMaker maker(show, path, shown);

@@ -259,7 +259,7 @@ raft::Expected<void> writeSubject(const ExportSubject& subject, const ExportSett
     const auto keep = [&](const QByteArray& content) { return staged.write(path, content); };
     if (showsSlides(subject, settings, path)) {
         Slideshow show(settings, slidePixels(settings, format));
-        if (auto added = show.add(subject, isSeriesOfSlides(path), progress); !added)
+        if (auto added = show.add(subject, titleSlideOf(format, isSeriesOfSlides(path)), progress); !added)
             return added;
         if (isSeriesOfSlides(path))
             return writeEachSlide(show, path, staged, progress);

@@ -270,12 +270,18 @@ static double drawNote(scene::Sketch& sketch, const raft::Text& note, const scen
            kFont.size / 2;
 }
 
-/// Draws what has changed for the clients since they were in the state `before`, and updates that. Returns where it
-/// ends.
-static double drawClientNews(scene::Sketch& sketch, ExportSource& source, raft::ClientFacts& before,
-                             const std::string& text, bool isLast, const scene::Rect& column) {
-    constexpr std::size_t kMostNotes = 3;
-    const raft::ClientFacts now = source.clientFacts().value_or(raft::ClientFacts());
+/// Whether a client has sent a request during the outage, if there is one.
+static bool meetsOutage(const raft::ClientFacts& facts, const raft::BranchHistory& history) {
+    return facts.outage && std::ranges::any_of(facts.requests, [&](const raft::SeenRequest& each) {
+               return each.request.event >= facts.outage->first &&
+                      (!facts.outage->isOver ||
+                       each.request.submitted < history.timeAfter(facts.outage->first) + facts.outage->duration);
+           });
+}
+
+/// What the panel that was drawn last has to say about the clients, whose state was `before` in the one before it.
+static raft::ClientFacts clientNews(ExportSource& source, const raft::ClientFacts& before, const raft::ClientFacts& now,
+                                    const std::string& text, bool isLast) {
     raft::ClientFacts news = scene::newsSince(before, now);
     // The answer to a write that nobody has heard of would be taken for that of the request in the text.
     std::erase_if(news.requests, [&](const raft::SeenRequest& each) {
@@ -285,22 +291,21 @@ static double drawClientNews(scene::Sketch& sketch, ExportSource& source, raft::
                std::ranges::none_of(before.requests, isIt) &&
                !text.contains(pictureWords().say({"%1", {raft::story::commandNames({{0, {0, request.command}}})}}));
     });
-    before = now;
-    if (isLast && now.outage && !now.outage->isOver)
-        news.outage = now.outage;
-    // A handover needs one note, and the picture has a box for a read or a refusal.
-    else if (news.outage && news.outage->isHandover && !news.outage->isOver)
-        news.outage.reset();
+    // The picture has a box for a read or a refusal.
     if (const raft::Request* boxed = scene::requestToShow(source.maker().frame());
         boxed && boxed->status != raft::RequestStatus::waiting)
         std::erase_if(news.requests, [boxed](const raft::SeenRequest& each) { return each.request.id == boxed->id; });
-    const scene::ClientNotes notes = scene::clientNotes(news, source.timeline().present(), kMostNotes, pictureWords());
-    return notes.empty() ? column.y : scene::drawClientList(sketch, notes, column.moved({0, kPanelGap / 2}));
+    // An outage gets one note, with its length. If no client has met it, the figure is about something else.
+    news.outage = now.outage && !now.outage->isOver ? (isLast ? now.outage : std::nullopt) : news.outage;
+    if (news.outage && !news.outage->isHandover && !meetsOutage(now, source.timeline().history()))
+        news.outage.reset();
+    return news;
 }
 
 raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
                                       const ExportProgress& progress) {
     constexpr std::size_t kLetters = 26;
+    constexpr std::size_t kMostNotes = 3;
     constexpr double kCaptionSize = 14;
     const auto moments = exportedSteps(source, progress, StepsFor::figure);
     if (!moments)
@@ -341,8 +346,13 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         const auto lines = scene::wrapped(pictureMeasure(), text, font, look.size.width - 2 * kPanelGap, text.size());
         double y = sketch.lines({corner.x + kPanelGap, corner.y + height}, lines, font, look.theme.ink, 1.3 * font.size,
                                 font.size);
-        y = drawClientNews(sketch, source, clients, each.text, i + 1 == moments->size(),
-                           {corner.x + kPanelGap, y, look.size.width - 2 * kPanelGap, 0});
+        const raft::ClientFacts now = source.clientFacts().value_or(raft::ClientFacts());
+        const raft::ClientFacts news =
+            clientNews(source, std::exchange(clients, now), now, each.text, i + 1 == moments->size());
+        if (const auto notes = scene::clientNotes(news, source.timeline().present(), kMostNotes, pictureWords());
+            !notes.empty())
+            y = scene::drawClientList(sketch, notes,
+                                      {corner.x + kPanelGap, y + kPanelGap / 2, look.size.width - 2 * kPanelGap, 0});
         bottom = std::max(bottom, y + 1.5 * kPanelGap);
         places.push_back(
             {scene::Rect{corner.x, corner.y, look.size.width, y + kPanelGap - corner.y}, 0, scene::captionId(i)});

@@ -50,7 +50,9 @@ Missing worthNaming(Missing missing, const raft::StoryStep& next) {
         });
     if (missing.size() > kMostMissing)
         std::erase_if(missing, [&](const auto* each) {
-            return each != leader && !each->isAction() && raft::sendingOf(*each).empty();
+            // Without the removed server, the election would seem to be the cost of any removal.
+            return each != leader && !each->isAction() && raft::sendingOf(*each).empty() &&
+                   each->text.source != raft::story::kAsksThoughRemoved;
         });
     if (missing.size() > kMostMissing + 1)
         std::erase_if(missing, [&](const auto* each) { return each != leader && each->kind != Kind::action; });

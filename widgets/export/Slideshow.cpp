@@ -48,6 +48,12 @@ QSize slidePixels(const ExportSettings& settings, const ExportFormat& format) {
     return size.height() > 0 ? size : QSize(size.width(), size.width() * kSlide.height() / kSlide.width());
 }
 
+TitleSlide titleSlideOf(const ExportFormat& format, bool isSeries) {
+    if (isSeries)
+        return TitleSlide::never;
+    return format.kind == ExportKind::deck ? TitleSlide::ifGiven : TitleSlide::always;
+}
+
 Slideshow::Slideshow(ExportSettings settings, const QSize& pixels)
     : settings_(std::move(settings))
     , pixels_(pixels)
@@ -55,9 +61,9 @@ Slideshow::Slideshow(ExportSettings settings, const QSize& pixels)
 
 scene::Canvas Slideshow::canvas() const { return {sheetSize(pixels_), theme_, pictureMeasure(), pictureWords()}; }
 
-raft::Expected<void> Slideshow::add(const ExportSubject& subject, bool isSeries, const ExportProgress& progress) {
+raft::Expected<void> Slideshow::add(const ExportSubject& subject, TitleSlide title, const ExportProgress& progress) {
     if (const auto* run = std::get_if<raft::Scenario>(&subject))
-        return addRun(*run, isSeries, progress);
+        return addRun(*run, title, progress);
     if (const auto* lecture = std::get_if<raft::Lecture>(&subject))
         return addLecture(*lecture, progress);
     return addLecture(lectureForSlides(std::get<raft::PlayedLesson>(subject)), progress);
@@ -87,7 +93,8 @@ void Slideshow::addStage(Slide slide) {
     slides_.push_back(std::move(slide));
 }
 
-raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSeries, const ExportProgress& progress) {
+raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, TitleSlide title,
+                                       const ExportProgress& progress) {
     const auto run = open(scenario, settings_, progress);
     if (!run)
         return std::unexpected(run.error());
@@ -99,7 +106,10 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSe
         return raft::failure(
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kMostSlides)}});
-    if (!isSeries)
+    // A run that came with captions keeps its slides.
+    const bool isUntitled = source.heading().empty() && (source.mixesStory() || source.ownCaptions().empty()) &&
+                            scenario.description.empty() && scenario.author.empty();
+    if (title == TitleSlide::always || (title == TitleSlide::ifGiven && !isUntitled))
         addTitle(source.title(), {{raft::literalText(scenario.description), raft::literalText(scenario.author)}}, {},
                  {});
     scene::SlideSurvey survey = source.survey();

@@ -42,6 +42,14 @@ struct Slide {
     [[nodiscard]] bool moves() const { return from < moment.events; }
 };
 
+/// When the slides of a run begin with its title.
+enum class TitleSlide : std::uint8_t {
+    always,  ///< people include the pages of a PDF by number
+    ifGiven, ///< a proposed title can miss the point of a story, and would be the first thing that a class sees
+    never,   ///< a series of files has only the steps
+};
+TitleSlide titleSlideOf(const ExportFormat& format, bool isSeries);
+
 /// Use it on one thread at a time.
 class Slideshow {
 public:
@@ -50,9 +58,8 @@ public:
     Slideshow(const Slideshow&) = delete;
     Slideshow& operator=(const Slideshow&) = delete;
 
-    /// A title, and a slide for each step; those of a run are the ticked ones. As a series of files, a run has no
-    /// title.
-    raft::Expected<void> add(const ExportSubject& subject, bool isSeries, const ExportProgress& progress);
+    /// A title, and a slide for each step; those of a run are the ticked ones.
+    raft::Expected<void> add(const ExportSubject& subject, TitleSlide title, const ExportProgress& progress);
     /// A slide for each screen. `folder` is that of its lecture.
     raft::Expected<void> addExample(raft::Example example, const std::string& folder, const ExportProgress& progress);
 
@@ -70,7 +77,7 @@ public:
 
 private:
     raft::Expected<SlideRun*> open(raft::Scenario scenario, ExportSettings settings, const ExportProgress& progress);
-    raft::Expected<void> addRun(const raft::Scenario& scenario, bool isSeries, const ExportProgress& progress);
+    raft::Expected<void> addRun(const raft::Scenario& scenario, TitleSlide title, const ExportProgress& progress);
     raft::Expected<void> addLecture(const raft::Lecture& lecture, const ExportProgress& progress);
     void addTitle(const std::string& title, raft::TextSlide about, const std::string& notes, const std::string& folder);
     void addStage(Slide slide);

@@ -347,18 +347,17 @@ void nameShutdowns(Steps& steps) {
     bool hasLeft = false;
     bool isPlanned = false;
     for (StoryStep& step : steps) {
-        if (step.text.source == kCrashes && hasLeft && step.servers.front() == leaving) {
+        if (step.text.source == kCrashes && hasLeft && step.servers.front() == leaving)
             step.text.source = kIsShutDown;
-            isPlanned = true;
-        }
+        isPlanned = isPlanned || step.text.source == kIsShutDown;
         if (step.kind == Kind::action)
             leaving = step.text.source == kTransfers ? step.servers.front() : 0;
         hasLeft = leaving != 0 &&
                   (step.kind == Kind::stepsDown || step.kind == Kind::leader || (hasLeft && step.kind != Kind::action));
     }
-    // Nobody knows whether the other stops of such a run are planned too.
+    // Nobody knows whether the other stops of such a run are planned too. One that loses an answer is hardly so.
     for (StoryStep& step : steps) {
-        if (step.text.source == kCrashes && isPlanned)
+        if (step.text.source == kCrashes && isPlanned && !says(step.text, kStillOpen))
             step.text.source = kGoesDown;
     }
 }

@@ -95,6 +95,12 @@ Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned) {
 
 bool tellsWholeChange(const StoryStep& step) { return says(step.text, kVotersAfterJoint); }
 
+Text beginningOfChange(const StoryStep& step) {
+    Text text = step.text;
+    text.next.erase(std::ranges::find(text.next, std::string_view(kVotersAfterJoint), &Text::source), text.next.end());
+    return text;
+}
+
 void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
     bool isDisturbed = true;
     StoryStep* end = nullptr;

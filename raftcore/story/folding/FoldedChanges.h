@@ -13,6 +13,8 @@ namespace raft::story {
 Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned);
 /// Whether this is such a step. Its first sentence is the request, and its moment that of the commit.
 bool tellsWholeChange(const StoryStep& step);
+/// The sentences of such a step that hold while its change is under way.
+Text beginningOfChange(const StoryStep& step);
 /// The end of a joint phase is a detail, unless somebody acts or is elected during the change. Then it matters
 /// whose votes count. A story with several changes leaves that detail out.
 void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned);

@@ -13,6 +13,7 @@
 #include "raftcore/story/folding/StepTexts.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 // Each pass replaces runs of neighbouring steps.
@@ -93,8 +94,11 @@ void answerAtCommit(Steps& steps) {
         const auto answer = std::find_if(commit, steps.end(), [&commit](const StoryStep& each) {
             return each.time != commit->time || says(each.text, kReadThroughLog);
         });
-        if (answer == steps.end() || answer->time != commit->time ||
-            std::none_of(commit, answer,
+        if (answer == steps.end() || answer->time != commit->time)
+            continue;
+        // The answer takes the place of the commit, so an aside would only keep the request apart from it.
+        commit->text.next.clear();
+        if (std::none_of(commit, answer,
                          [](const StoryStep& each) { return each.isAction() || each.kind == Kind::read; }))
             continue;
         answer->event = commit->event;
@@ -587,8 +591,9 @@ static bool isConclusion(const StoryStep& step) {
 Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     const auto isOf = [](Kind kind) { return [kind](const StoryStep& each) { return each.kind == kind; }; };
     // After a step with other news, it would only distract.
-    if (steps.empty() || (steps.back().kind != Kind::standing && steps.back().kind != Kind::caughtUp) ||
-        knownLeader(end) == 0 || !isPredictable(end))
+    constexpr std::array kQuietEnds{Kind::standing, Kind::caughtUp, Kind::read};
+    if (steps.empty() || std::ranges::count(kQuietEnds, steps.back().kind) == 0 || knownLeader(end) == 0 ||
+        !isPredictable(end))
         return {};
     // It would seem to be about the command that a follower has just got.
     if (!steps.back().commands.empty() && steps.back().commands.back().index > end.committed().lastIndex())

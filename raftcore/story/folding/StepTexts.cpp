@@ -134,8 +134,8 @@ StoryStep forVideo(StoryStep step) {
 
 Text sendingOf(const StoryStep& step) {
     if (tellsWholeChange(step))
-        return firstSentenceOf(step.text);
-    if (step.kind == Kind::read && step.text.next.size() == 1 && says(step.text, kReadThroughLog))
+        return beginningOfChange(step);
+    if (step.kind == Kind::read && !step.text.next.empty() && step.text.next.front().source == kReadThroughLog)
         return {kAsksThroughLog, step.text.arguments};
     const bool isCopied = !step.text.next.empty() && step.text.next.front().source == kCopiesOnlyTo;
     const bool isLater =

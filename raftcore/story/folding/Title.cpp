@@ -130,7 +130,7 @@ static std::vector<Action> withoutShutdowns(std::vector<Action> actions, const s
         const auto stopsIt = [&step](const Action& each) {
             return each.is<action::Stop>() && each.as<action::Stop>()->server == step.servers.front();
         };
-        const auto stop = step.text.source == story::kIsShutDown
+        const auto stop = step.text.source == story::kIsShutDown || step.text.source == story::kGoesDown
                               ? std::find_if(actions.rbegin(), actions.rend(), stopsIt)
                               : actions.rend();
         if (stop != actions.rend())

@@ -37,7 +37,7 @@ protected:
     }
     static Stops onSlides(const raft::Lecture& lecture) {
         Slideshow show({}, {960, 540});
-        EXPECT_TRUE(show.add(lecture, false, always));
+        EXPECT_TRUE(show.add(lecture, TitleSlide::always, always));
         Stops stops;
         for (const Slide& slide : show.slides()) {
             if (slide.run)

@@ -410,7 +410,7 @@ TEST_F(PresentationTest, EachStepHasTheLayoutOfItsSlide) {
     window().files().openShipped("figure-8", {});
     const raft::Scenario run = shippedScenario("figure-8").value();
     Slideshow show({}, kSlide);
-    ASSERT_TRUE(show.add(run, true, [](double) { return true; }));
+    ASSERT_TRUE(show.add(run, TitleSlide::never, [](double) { return true; }));
     const SlideRun& played = *show.slides().at(0).run;
     EXPECT_EQ(played.source->videoLook({}, kSlide, formatOf("a.mp4")->parts), played.look);
 

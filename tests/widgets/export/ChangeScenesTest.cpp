@@ -52,7 +52,7 @@ TEST_F(ChangeScenes, TheActionsAfterAChangeGetTheirOwnPanels) {
 TEST_F(ChangeScenes, AVideoTellsOfTheRequestWhileTheChangeIsUnderWay) {
     actGrowthAndCrashes();
     const auto isJoint = [](const raft::Cluster& cluster) { return !cluster.server(3).configuration.outgoing.empty(); };
-    EXPECT_EQ(textsWhile(isJoint), std::set<std::string>{"An operator asks to add S4."});
+    EXPECT_EQ(textsWhile(isJoint), std::set<std::string>{"An operator asks to add S4. S4 catches up as a learner."});
 }
 
 TEST_F(ChangeScenes, ARunAboutChangesTellsThePhasesOfTheFirst) {
@@ -121,6 +121,14 @@ TEST_F(ChangeScenes, InARunOfOneTermALongCommandTakesTwoLines) {
     EXPECT_GT(std::ranges::count(words, "owner="), 0);
     EXPECT_GT(std::ranges::count(words, "eve"), 0);
     EXPECT_FALSE(has(words, "…")) << raft::listOf(words, "\n");
+}
+
+TEST_F(ChangeScenes, BesideAShutdownAnotherStopIsNotCalledACrash) {
+    act(R"({"at": 300, "do": "removeServer", "server": 5}, )" + stop(400, 5) + ", " + stop(700, 1) + ", " +
+            write(800, "x=1"),
+        170, 5, kJoint);
+    expectEverywhere("S1 goes down.");
+    EXPECT_FALSE(source_->title().contains("crash")) << source_->title();
 }
 
 } // namespace raftarium

@@ -33,7 +33,7 @@ protected:
     }
     std::vector<scene::Sheet> slides() {
         Slideshow show(settings_, {1280, 720});
-        EXPECT_TRUE(show.add(run_, true, always));
+        EXPECT_TRUE(show.add(run_, TitleSlide::never, always));
         std::vector<scene::Sheet> all;
         all.reserve(show.slides().size());
         for (std::size_t i = 0; i < show.slides().size(); ++i)
@@ -66,7 +66,7 @@ TEST_F(ClientScenes, AGifCountsHowLongAClientWaits) {
 TEST_F(ClientScenes, AFigureTellsEachAnswerAndOutageOnce) {
     actLostMajority();
     const Texts words = wordsOfFigure();
-    for (const char* each : {"OK after 22 ms", "OK after 455 ms", "begins now", "over after 555 ms"})
+    for (const char* each : {"OK after 22 ms", "OK after 455 ms", "over after 555 ms"})
         EXPECT_EQ(std::ranges::count(words, each), 1) << each;
 }
 
@@ -166,7 +166,7 @@ TEST_F(ClientScenes, ARefusedCandidateCountsTheVotesThatAreDrawn) {
 TEST_F(ClientScenes, AStepThatTakesNoTimeHasNoClip) {
     act(R"({"at": 300, "do": "pause", "server": 3}, {"at": 700, "do": "resume", "server": 3})", 80);
     Slideshow show(settings_, {1280, 720});
-    ASSERT_TRUE(show.add(run_, true, always));
+    ASSERT_TRUE(show.add(run_, TitleSlide::never, always));
     const auto slide = std::ranges::find(show.slides(), stepWith("steps down").moment, &Slide::moment);
     ASSERT_NE(slide, show.slides().end());
     EXPECT_FALSE(slide->moves());

@@ -2,6 +2,7 @@
 #include "raftcore/history/scenario/Recording.h"
 #include "tests/support/scene/PictureChecks.h"
 #include "tests/widgets/export/ActedScenes.h"
+#include "widgets/export/Slideshow.h"
 
 // Scenes with several actions at one moment, or with a fault that leaves its server running.
 
@@ -158,6 +159,52 @@ TEST_F(GestureScenes, TheBoxOfAWriteGoesWithItsUntickedStep) {
     const raft::ClientFacts facts = source_->clientFacts().value();
     ASSERT_EQ(facts.requests.size(), 1U);
     EXPECT_EQ(facts.requests.front().request.command->value, "2");
+}
+
+TEST_F(GestureScenes, ADeckHasATitleSlideOnlyIfSomebodyHasGivenATitle) {
+    act(write(300, "x=1"), 40);
+    const auto beginsWithTitle = [this](const char* file) {
+        Slideshow show(settings_, {960, 540});
+        EXPECT_TRUE(show.add(run_, titleSlideOf(*formatOf(file), false), always));
+        return show.slides().front().text.has_value();
+    };
+    EXPECT_FALSE(beginsWithTitle("a.pptx"));
+    EXPECT_TRUE(beginsWithTitle("a.pdf"));
+    settings_.ownTitle = "One write";
+    EXPECT_TRUE(beginsWithTitle("a.pptx"));
+}
+
+TEST_F(GestureScenes, AFigureHasNoOutageThatNoClientHasMet) {
+    actOutdatedCandidate();
+    EXPECT_FALSE(has(wordsOfFigure(), "outage"));
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, )" + write(400, "x=1") +
+            R"(, {"at": 500, "do": "restart", "server": 1})",
+        60);
+    const Texts words = wordsOfFigure();
+    EXPECT_EQ(std::ranges::count_if(words, [](const std::string& each) { return each.starts_with("outage"); }), 1);
+    EXPECT_TRUE(has(words, "over after"));
+}
+
+TEST_F(GestureScenes, AReadAfterAPowerCutIsOneStepThatSaysWhatHasLasted) {
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 1}, {"do": "stop", "server": 2},
+        {"do": "stop", "server": 3}, {"at": 500, "do": "restart", "server": 1}, {"do": "restart", "server": 2}, )" +
+            write(1'200, "get x"),
+        100);
+    expectEverywhere("This read went through the log. Nothing that was committed is lost.");
+    EXPECT_FALSE(has(texts(), "sends “get x”")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(GestureScenes, AnOutdatedAnswerGoesWhenTheSameReadSucceedsAfterARepair) {
+    const std::string read = R"("do": "read", "server": 1, "key": "x", "mode": "local"})";
+    act(R"({"at": 300, "do": "partition", "groups": [[1]]}, )" + write(301, "x=1") + R"(, {"at": 340, )" + read +
+            R"(, {"at": 345, "do": "healAll"}, {"at": 600, )" + read,
+        70);
+    const auto hasOutdated = [this](const raft::Moment& moment) {
+        source_->go(moment);
+        return std::ranges::any_of(source_->clientFacts().value().requests, &raft::SeenRequest::isOutOfDate);
+    };
+    EXPECT_TRUE(hasOutdated(stepWith("heals").moment));
+    EXPECT_FALSE(hasOutdated(steps().back().moment));
 }
 
 } // namespace raftarium

@@ -127,7 +127,7 @@ TEST_F(MemberScenes, AClipDoesNotPlayAStepThatIsUnticked) {
     raft::StoryChoice choice;
     choice.setTick(source_->timeline(), victory, false);
     Slideshow show(settings_, {960, 540});
-    ASSERT_TRUE(show.add(raft::withStory(run_, choice), false, always));
+    ASSERT_TRUE(show.add(raft::withStory(run_, choice), TitleSlide::always, always));
     const auto next =
         std::ranges::find_if(show.slides(), [&](const Slide& each) { return each.moment.events > victory.events; });
     ASSERT_NE(next, show.slides().end());
@@ -155,7 +155,7 @@ TEST_F(MemberScenes, TheFirstClipBeginsAfterAnElectionThatIsLeftOut) {
         330, 4);
     ASSERT_FALSE(has(texts(), "wins term 1"));
     Slideshow show(settings_, {960, 540});
-    ASSERT_TRUE(show.add(run_, false, always));
+    ASSERT_TRUE(show.add(run_, TitleSlide::always, always));
     EXPECT_EQ(history().stateAfter(show.slides().at(1).from).leader(), 3U);
 }
 

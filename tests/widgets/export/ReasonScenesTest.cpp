@@ -205,7 +205,7 @@ TEST_F(ReasonScenes, ASlideOfASearchShowsNextIndex) {
             R"(, {"at": 450, "do": "stop", "server": 3}, {"at": 460, "do": "restart", "server": 1})",
         130);
     Slideshow show(settings_, {960, 540});
-    ASSERT_TRUE(show.add(run_, false, always));
+    ASSERT_TRUE(show.add(run_, TitleSlide::always, always));
     ASSERT_TRUE(has(texts(), "goes back entry by entry")) << raft::listOf(texts(), "\n");
     EXPECT_TRUE(show.slides().back().view.details.nextIndex);
 }

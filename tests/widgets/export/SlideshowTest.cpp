@@ -81,7 +81,7 @@ TEST_F(Slideshows, AnActionOfTheStoryAppearsAtOnce) {
         "actions": [{"do": "timeout", "server": 2}, {"at": 200, "do": "stop", "server": 2}], "ends": {"main": 80}})")
             .value();
     Slideshow show({}, kSize);
-    ASSERT_TRUE(show.add(run, true, always));
+    ASSERT_TRUE(show.add(run, TitleSlide::never, always));
     const auto crash = std::ranges::find_if(
         show.slides(), [](const Slide& each) { return each.name.find("crashes") != std::string::npos; });
     ASSERT_NE(crash, show.slides().end());
@@ -92,7 +92,7 @@ TEST_F(Slideshows, AnActionOfTheStoryAppearsAtOnce) {
 TEST_F(Slideshows, AClipLeadsFromTheLastStillToItsOwnInAFewSeconds) {
     constexpr int kRate = 3;
     Slideshow show({}, kSize);
-    ASSERT_TRUE(show.add(mixed(), true, always));
+    ASSERT_TRUE(show.add(mixed(), TitleSlide::never, always));
     std::size_t longest = 0;
     for (std::size_t i = 1; i < show.slides().size(); ++i) {
         const Film clip = show.clip(i, kRate);
@@ -107,7 +107,7 @@ TEST_F(Slideshows, AClipLeadsFromTheLastStillToItsOwnInAFewSeconds) {
 
 TEST_F(Slideshows, AnotherEndingPlaysFromWhereItParts) {
     Slideshow show({.branch = kAllBranches}, kSize);
-    ASSERT_TRUE(show.add(shippedScenario("figure-8").value(), true, always));
+    ASSERT_TRUE(show.add(shippedScenario("figure-8").value(), TitleSlide::never, always));
     const Slide& last = show.slides().at(4);
 
     EXPECT_EQ(last.from, last.run->source->timeline().tree().branches().at(1).fork);
@@ -124,7 +124,7 @@ TEST_F(Slideshows, NoQuestionComesAfterALaterMomentOfItsRun) {
     int questions = 0;
     for (const ExportSubject& subject : subjects) {
         Slideshow show({}, kSize);
-        ASSERT_TRUE(show.add(subject, false, always));
+        ASSERT_TRUE(show.add(subject, TitleSlide::always, always));
         std::map<const SlideRun*, raft::EventIndex> seen;
         for (const Slide& slide : show.slides()) {
             questions += slide.view.isAsking ? 1 : 0;

@@ -23,7 +23,7 @@ protected:
             .value();
     }
 
-    void SetUp() override { ASSERT_TRUE(show_.add(crashOfLeader(), false, always)); }
+    void SetUp() override { ASSERT_TRUE(show_.add(crashOfLeader(), TitleSlide::always, always)); }
 
     [[nodiscard]] std::size_t slideNamed(const char* words) const {
         const auto& all = show_.slides();
@@ -39,7 +39,7 @@ protected:
 TEST_F(UncaptionedRun, IsTitledByItsActionsUnlessItsFileHasATitleAsName) {
     EXPECT_EQ(show_.slides().front().title, "Raft, step by step: a crash and a new election");
     Slideshow named({.title = "Week 3"}, kSlide);
-    ASSERT_TRUE(named.add(crashOfLeader(), false, always));
+    ASSERT_TRUE(named.add(crashOfLeader(), TitleSlide::always, always));
     EXPECT_EQ(named.slides().front().title, "Week 3");
 }
 

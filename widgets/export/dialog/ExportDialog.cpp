@@ -297,10 +297,14 @@ void ExportDialog::showPlan(const std::shared_ptr<PlannedExport>& plan, const QS
     namedHint_->setVisible(std::ranges::any_of(plan->steps, &ExportedStep::isOnlyNamed));
     aheadHint_->setVisible(plan->source && isRun() && plan->source->to() > session_.shown());
     // An export can go on beyond the window's moment, and what happens there can change its title.
-    if (plan->source && isRun() && plan->settings.ownTitle.empty())
-        ownTitle_->setPlaceholderText(choices_->kind() == ExportKind::video && plan->source->heading().empty()
-                                          ? tr("Type one to show it")
-                                          : QString::fromStdString(plan->source->title()));
+    if (plan->source && isRun() && plan->settings.ownTitle.empty()) {
+        const bool lacksTitleSlide =
+            plan->slides && !plan->slides->slides().empty() && !plan->slides->slides().front().text;
+        const bool showsNone =
+            (choices_->kind() == ExportKind::video || lacksTitleSlide) && plan->source->heading().empty();
+        ownTitle_->setPlaceholderText(showsNone ? tr("Type one to show it")
+                                                : QString::fromStdString(plan->source->title()));
+    }
     if (!problem.isEmpty())
         return;
     const auto frames = static_cast<int>(lengthOf(plan->film));

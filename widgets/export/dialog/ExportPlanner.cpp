@@ -97,7 +97,7 @@ raft::Expected<void> planRun(PlannedExport& plan, const ExportProgress& goesOn) 
 
 raft::Expected<void> planSlides(PlannedExport& plan, const ExportProgress& goesOn) {
     plan.slides = std::make_unique<Slideshow>(plan.settings, kSlide);
-    return plan.slides->add(plan.subject, plan.isSeries, goesOn).transform([&plan] {
+    return plan.slides->add(plan.subject, titleSlideOf(plan.format, plan.isSeries), goesOn).transform([&plan] {
         for (std::size_t i = 0; i < plan.slides->slides().size(); ++i)
             plan.film.push_back({[&plan, i] { return plan.slides->still(i); }});
     });
