@@ -29509,10 +29509,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Sein Wahltimer beginnt von vorn, und es gibt keinen Leader.</translation>
     </message>
     <message>
-        <source>%1 breaks a rule here: “%2”.</source>
-        <translation>%1 bricht hier eine Regel: „%2“.</translation>
-    </message>
-    <message>
         <source>%1 can count on only %2 of %3.</source>
         <extracomment>%2 is a number, and %3 a number with its noun: &quot;3 servers&quot; or &quot;3 voters&quot;</extracomment>
         <translation>%1 kann nur auf %2 der %3 zählen.</translation>
@@ -32521,6 +32517,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>change of members</source>
         <translation>Änderung der Mitglieder</translation>
+    </message>
+    <message>
+        <source>%1 remembers no vote of term %2, and so is free to vote in it.</source>
+        <translation>%1 erinnert sich an keine Stimme in Term %2 und darf deshalb darin wählen.</translation>
+    </message>
+    <message>
+        <source>Here %1 makes its mistake.</source>
+        <translation>Hier macht %1 seinen Fehler.</translation>
+    </message>
+    <message>
+        <source>This Raft has a mistake. %1.</source>
+        <translation>Dieses Raft hat einen Fehler. %1.</translation>
+    </message>
+    <message>
+        <source>none running here</source>
+        <translation>hier keiner in Betrieb</translation>
     </message>
 </context>
 </TS>

@@ -29477,10 +29477,6 @@ Click to go to the event that wrote it.</source>
         <translation>它的选举计时器重新开始，目前没有领导者。</translation>
     </message>
     <message>
-        <source>%1 breaks a rule here: “%2”.</source>
-        <translation>%1 在这里违反了一条规则：“%2”。</translation>
-    </message>
-    <message>
         <source>%1 can count on only %2 of %3.</source>
         <extracomment>%2 is a number, and %3 a number with its noun: &quot;3 servers&quot; or &quot;3 voters&quot;</extracomment>
         <translation>%1 只能联系到 %3中的 %2 个。</translation>
@@ -32476,7 +32472,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>a returning server that unseats the leader</source>
-        <translation>一台回归后迫使领导者下台的服务器</translation>
+        <translation>一台回归后迫使领导者退位的服务器</translation>
     </message>
     <message>
         <source>a candidate with an outdated log</source>
@@ -32489,6 +32485,22 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>change of members</source>
         <translation>成员变更</translation>
+    </message>
+    <message>
+        <source>%1 remembers no vote of term %2, and so is free to vote in it.</source>
+        <translation>%1 不记得在任期 %2 投过票，因此可以在该任期投票。</translation>
+    </message>
+    <message>
+        <source>Here %1 makes its mistake.</source>
+        <translation>%1 在这里犯了它的错误。</translation>
+    </message>
+    <message>
+        <source>This Raft has a mistake. %1.</source>
+        <translation>这个 Raft 有错误。%1。</translation>
+    </message>
+    <message>
+        <source>none running here</source>
+        <translation>这一侧没有在运行的</translation>
     </message>
 </context>
 </TS>

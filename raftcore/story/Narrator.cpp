@@ -472,15 +472,40 @@ void Narrator::observeAction(const Telling& telling) {
     }
 }
 
+/// No event leaves this rule out: the vote has never reached the disk. It matters while somebody wants that term.
+static void tellForgottenVote(const Telling& telling) {
+    if (!telling.host || !telling.host->server.defects().has(Defect::forgetVote) || !telling.actionStep() ||
+        !telling.event.action->is<action::Restart>())
+        return;
+    const Term term = telling.state().persistent.currentTerm;
+    const auto wantsTerm = [term](const Host& each) {
+        const ServerState& state = each.server.state();
+        return !each.stopped && state.role >= Role::candidate && state.persistent.currentTerm == term;
+    };
+    if (std::ranges::any_of(telling.cluster.hosts(), wantsTerm))
+        telling.tellOfHost(StoryKind::mistake,
+                           QT_TRANSLATE_NOOP("text", "%1 remembers no vote of term %2, and so is free to vote in it."),
+                           {number(term)});
+}
+
 void Narrator::tellMistakes(const Telling& telling) {
+    tellForgottenVote(telling);
+    // A mistake that only costs progress is often harmless until the next fault.
+    if (telling.event.action && (telling.event.record.marks & (mark::kStop | mark::kCut)) != 0 &&
+        telling.cluster.weather().isCalm())
+        std::erase_if(mistakes_, [](Defect each) { return !defectText(each).breaks; });
     for (const Because& because : telling.event.reasons) {
         const auto defect = static_cast<Defect>(because.values[0]);
         if (because.reason != Reason::ruleLeftOut || !telling.host ||
             std::find(mistakes_.begin(), mistakes_.end(), defect) != mistakes_.end())
             continue;
+        // A new command cannot have been held up yet, but would seem to be meant.
+        if (telling.event.action && !defectText(defect).breaks && telling.event.action->is<action::Submit>())
+            continue;
         mistakes_.push_back(defect);
-        telling.tellOfHost(StoryKind::mistake, QT_TRANSLATE_NOOP("text", "%1 breaks a rule here: “%2”."),
-                           {asWords(defectText(defect).title)});
+        addSentences(
+            telling.tellOfHost(StoryKind::mistake, QT_TRANSLATE_NOOP("text", "Here %1 makes its mistake.")).text,
+            defectText(defect).how);
     }
 }
 

@@ -12,6 +12,7 @@
 #include "widgets/scene/sheet/Figure.h"
 #include "widgets/scene/stage/ClientGlyph.h"
 #include "widgets/scene/stage/Rows.h"
+#include "widgets/scene/stage/StageWords.h"
 #include "widgets/text/Catalogue.h"
 
 #include <span>
@@ -161,7 +162,8 @@ static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& clu
     }
 }
 
-/// Whether there is no room for an entry's command, the name of its configuration, or the box of a client.
+/// Whether there is no room for a server's name, an entry's command, the name of its configuration, or the box of a
+/// client.
 static bool isTooNarrow(ExportSource& source, const ExportedStep& step, const scene::SheetLook& look) {
     const scene::Sheet panel = source.picture(step.moment, look, true);
     const raft::Cluster& cluster = source.timeline().present();
@@ -172,6 +174,8 @@ static bool isTooNarrow(ExportSource& source, const ExportedStep& step, const sc
         return true;
     return std::ranges::any_of(texts, [&](const auto& each) {
         const auto& [id, shown] = each;
+        if (id == scene::serverId(id.server) && cluster.findHost(id.server))
+            return look.options.hasRows() && !shown.contains(cluster.nameOf(id.server));
         const raft::Host* host = id.subject == scene::Subject::entry ? cluster.findHost(id.server) : nullptr;
         if (!host || !host->server.state().persistent.log.has(id.number))
             return false;
@@ -212,6 +216,12 @@ static raft::Text noteOfShortCommands(const std::map<std::string, std::set<std::
     if (named.empty() || named.size() > kMostExplained)
         return {};
     return {QT_TRANSLATE_NOOP("text", "Narrow entries show only the value of a command: %1."), {raft::listOf(named)}};
+}
+
+static raft::Text noteOfMistakes(const std::set<std::string>& mistakes) {
+    return mistakes.empty()
+               ? raft::Text()
+               : raft::Text(QT_TRANSLATE_NOOP("text", "This Raft has a mistake. %1."), {raft::listOf(mistakes, ". ")});
 }
 
 /// By index and term.
@@ -282,6 +292,7 @@ static bool meetsOutage(const raft::ClientFacts& facts, const raft::BranchHistor
 /// What the panel that was drawn last has to say about the clients, whose state was `before` in the one before it.
 static raft::ClientFacts clientNews(ExportSource& source, const raft::ClientFacts& before, const raft::ClientFacts& now,
                                     const std::string& text, bool isLast) {
+    const raft::BranchHistory& history = source.timeline().history();
     raft::ClientFacts news = scene::newsSince(before, now);
     // The answer to a write that nobody has heard of would be taken for that of the request in the text.
     std::erase_if(news.requests, [&](const raft::SeenRequest& each) {
@@ -295,9 +306,11 @@ static raft::ClientFacts clientNews(ExportSource& source, const raft::ClientFact
     if (const raft::Request* boxed = scene::requestToShow(source.maker().frame());
         boxed && boxed->status != raft::RequestStatus::waiting)
         std::erase_if(news.requests, [boxed](const raft::SeenRequest& each) { return each.request.id == boxed->id; });
-    // An outage gets one note, with its length. If no client has met it, the figure is about something else.
+    // An outage gets one note, with its length. If an action has begun it and no client has met it, the figure is
+    // about something else.
     news.outage = now.outage && !now.outage->isOver ? (isLast ? now.outage : std::nullopt) : news.outage;
-    if (news.outage && !news.outage->isHandover && !meetsOutage(now, source.timeline().history()))
+    if (news.outage && !news.outage->isHandover && history.actionAt(news.outage->first - 1) &&
+        !meetsOutage(now, history))
         news.outage.reset();
     return news;
 }
@@ -324,6 +337,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     std::vector<scene::HitShape> places;
     std::map<std::string, std::set<std::string>> shortCommands;
     ExplainedEntries configurations;
+    std::set<std::string> mistakes;
     raft::ClientFacts clients;
     scene::Point corner;
     double bottom = 0;
@@ -338,6 +352,9 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
             addMarksOf(panel, source.maker().frame(), marks);
             addConfigurations(source.timeline().present(), configurations);
         }
+        for (const scene::DefectFact& defect :
+             look.options.isOfStory ? scene::defectsIn(source.timeline().present()) : std::vector<scene::DefectFact>())
+            mistakes.insert(scene::defectWords(defect, pictureWords()));
         addShortCommands(panel, source.timeline().present(), shortCommands);
         for (const scene::PlacedPicture& part : panel.parts)
             sketch.picture(part.picture, corner + scene::Point{part.place.x, part.place.y});
@@ -357,7 +374,8 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         places.push_back(
             {scene::Rect{corner.x, corner.y, look.size.width, y + kPanelGap - corner.y}, 0, scene::captionId(i)});
     }
-    for (const raft::Text& note : {noteOfShortCommands(shortCommands), noteOfConfigurations(configurations)})
+    for (const raft::Text& note :
+         {noteOfMistakes(mistakes), noteOfShortCommands(shortCommands), noteOfConfigurations(configurations)})
         bottom = drawNote(sketch, note, {kPanelGap, bottom, layout.look.size.width - 2 * kPanelGap, 0});
     const scene::Size size{layout.look.size.width, bottom};
     const scene::Picture all{size, look.theme.stage, {std::move(sketch).layer(scene::LayerKind::bodies, true)}, places};

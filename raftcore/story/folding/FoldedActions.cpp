@@ -16,6 +16,7 @@ namespace {
 using Kind = StoryKind;
 
 constexpr const char* kAnswersAreDropped = QT_TRANSLATE_NOOP("text", "The answers from %1 to %2 are dropped.");
+constexpr const char* kAreShutDown = QT_TRANSLATE_NOOP("text", "%1 are shut down.");
 constexpr const char* kOneLacks = QT_TRANSLATE_NOOP("text", "The log of %1 lacks %2.");
 constexpr const char* kAreDropped = QT_TRANSLATE_NOOP("text", "The messages from %1 to %2 are dropped.");
 
@@ -74,7 +75,7 @@ Steps withShutdownsAsOne(const Steps& steps, const Cluster& names, const IsPinne
     };
     return mergedRuns(steps, continues, [&names](StepRun run) {
         StoryStep all = unionOf(run, Kind::action);
-        all.text = {QT_TRANSLATE_NOOP("text", "%1 are shut down."), {serverNames(serversOf(all), names)}};
+        all.text = {kAreShutDown, {serverNames(serversOf(all), names)}};
         addSentences(all.text, QT_TRANSLATE_NOOP("text", "They are not members, so the cluster does not miss them."));
         return all;
     });
@@ -349,6 +350,8 @@ void nameShutdowns(Steps& steps) {
     for (StoryStep& step : steps) {
         if (step.text.source == kCrashes && hasLeft && step.servers.front() == leaving)
             step.text.source = kIsShutDown;
+        else if (step.text.source == kSeveralCrash && hasLeft && std::ranges::count(step.servers, leaving) > 0)
+            step.text.source = kAreShutDown;
         isPlanned = isPlanned || step.text.source == kIsShutDown;
         if (step.kind == Kind::action)
             leaving = step.text.source == kTransfers ? step.servers.front() : 0;

@@ -55,19 +55,26 @@ static bool hasTimeoutByHand(StepRun steps) {
 Steps withoutAttempts(const Steps& steps) {
     Steps result;
     bool isWonLater = false;
+    const auto isStaleRead = [](const StoryStep& a, const StoryStep& b) {
+        return a.kind == StoryKind::read && b.kind == StoryKind::violation;
+    };
+    const auto staleRead = static_cast<std::size_t>(std::ranges::adjacent_find(steps, isStaleRead) - steps.begin());
     for (std::size_t i = steps.size(); i-- > 0;) {
         const StoryStep& step = steps[i];
         // A transfer that has had to wait would otherwise look like an election that deposes the leader.
         const bool hasWaited = step.text.source == kTakesOverLate ||
                                (step.text.source == kTakesOver && i > 0 && steps[i - 1].kind == StoryKind::caughtUp);
+        // After a stale read, the election that the returning server loses is only the way back to normal.
         const bool isAttempt = (step.kind == StoryKind::election && !hasWaited) ||
-                               (step.kind == StoryKind::noWinner && !isRefusedForItsLog(step));
+                               (step.kind == StoryKind::noWinner && (!isRefusedForItsLog(step) || i > staleRead));
         const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == StoryKind::action;
         const bool failsByHand = step.kind == StoryKind::noWinner && hasTimeoutByHand(StepRun(steps).first(i));
         if (!isAttempt || !isWonLater || isByHand || failsByHand)
             result.push_back(step);
         else if (i > 0)
-            addTimeout(result.back(), step, steps[i - 1]);
+            addTimeout(*std::find_if(result.rbegin(), std::prev(result.rend()),
+                                     [](const StoryStep& each) { return each.text.source != kOldLeaderRefused; }),
+                       step, steps[i - 1]);
         // The picture of an action or a command would show a candidate of whom nobody has heard.
         isWonLater = step.kind == StoryKind::leader ||
                      (isWonLater && step.kind != StoryKind::action && step.kind != StoryKind::command);

@@ -484,6 +484,20 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
 
 // ---- Moments.
 
+/// Of a mistake that is made again after a fault, the last time is the one that does harm.
+Steps withoutEarlierMistakes(const Steps& steps, const IsPinned& isPinned) {
+    Steps result;
+    for (auto step = steps.begin(); step != steps.end(); ++step) {
+        const auto isSame = [&step](const StoryStep& each) {
+            return each.kind == Kind::mistake && each.text.next == step->text.next;
+        };
+        if (step->kind != Kind::mistake || step->text.next.empty() || isPinned(step->event) ||
+            std::none_of(std::next(step), steps.end(), isSame))
+            result.push_back(*step);
+    }
+    return result;
+}
+
 /// A read through the log needs no step for its commit, and nothing is told twice in a row.
 Steps withoutDoubles(const Steps& steps) {
     const auto continues = [](StepRun run, const StoryStep& next) {
@@ -562,7 +576,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withReceiversAsOne(steps, kVotesForStopped, kSeveralVoteForStopped, end, isPinned);
     steps = withReceiversAsOne(steps, kVoteIsLate, kVotesAreLate, end, isPinned);
     steps = withReceiversAsOne(steps, kRefusesOvertaken, kRefuseOvertaken, end, isPinned);
-    steps = withWholeChanges(steps, isPinned);
+    steps = withWholeChanges(withoutEarlierMistakes(steps, isPinned), isPinned);
     foldRoutineEndsOfJoint(steps, isPinned);
     dropFirstCandidacy(steps, isPinned);
     const bool isSubject = isAboutElections(steps);

@@ -160,24 +160,33 @@ TEST_F(Decks, ARunWithoutCaptionsIsToldByItsStory) {
     expectWritten("a.pptx", "--stills --size 320x180 --to 1s");
     const qsizetype slides = members(R"(slides/slide\d+.xml$)").size();
     QString told;
-    for (qsizetype i = 2; i <= slides; ++i)
+    for (qsizetype i = 1; i <= slides; ++i)
         told += placeholdersOf(QString("slides/slide%1.xml").arg(i)).join('/') + "|";
 
     EXPECT_EQ(told.toStdString(),
               "S2 hears from no leader, and asks for votes in term 1.|S3 asks for votes in term 1, too.|"
               "S2 wins term 1 with the vote of S1.|S2 leads term 1.|");
-    EXPECT_EQ(write("p-%d.png", "--size 320x180 --to 1s").lines().size(), slides - 1);
+    EXPECT_EQ(write("p-%d.png", "--size 320x180 --to 1s").lines().size(), slides);
 }
 
 TEST_F(Decks, OnlyATitleThatSomebodyGaveStandsOverEachSlide) {
     use(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3, "seed": 0}})", "in.raft");
     expectWritten("a.pptx", "--stills --size 320x180 --to 1s");
-    EXPECT_EQ(placeholdersOf("slides/slide1.xml"), QStringList{"Leader election in Raft"});
+    EXPECT_TRUE(member("slides/slide1.xml").contains("<p:pic>")) << "it begins with a step";
     EXPECT_EQ(placeholdersOf("slides/slide2.xml").size(), 1);
     EXPECT_TRUE(member("slides/slide2.xml").contains(R"(<p:ph type="title"/>)")) << "for outlines and screen readers";
 
     expectWritten("a.pptx", "--stills --size 320x180 --to 1s --title Mine");
+    EXPECT_EQ(placeholdersOf("slides/slide1.xml"), QStringList{"Mine"});
     EXPECT_EQ(placeholdersOf("slides/slide2.xml").value(0), "Mine");
+}
+
+TEST_F(Decks, AFirstSlideWithoutATitleBeforeItHasItsClip) {
+    SKIP_WITHOUT("ffmpeg");
+    use(R"({"format": "raftarium", "version": "1.5", "cluster": {"servers": 3, "seed": 0}, "ends": {"main": 8}})",
+        "in.raft");
+    expectWritten("a.pptx", "--size 320x180");
+    EXPECT_TRUE(member("slides/slide1.xml").contains("videoFile"));
 }
 
 TEST_F(Decks, TheFigureOfAPartitionIsAPdfWithoutErrors) {

@@ -224,10 +224,16 @@ TEST_F(EditingSteps, AStepThatIsOnlyNamedHasHalfATickAndCanBeDropped) {
 TEST_F(EditingSteps, TheTitleBoxProposesTheTitleOfTheExport) {
     electLeader();
     chooseFromStage(scene::serverId(cluster().leader()), {qPrintable(QString("Stop S%1").arg(cluster().leader()))});
-    openSteps(ExportPurpose::slides);
+    openSteps(ExportPurpose::page);
     // The election is still to come in the window.
     EXPECT_EQ(dialog_->findChild<QLineEdit*>("exportTitle")->placeholderText().toStdString(),
               "Raft, step by step: a crash and a new election");
+}
+
+TEST_F(EditingSteps, TheTitleBoxOfADeckPromisesNoTitleThatItLacks) {
+    electLeader();
+    openSteps(ExportPurpose::slides);
+    EXPECT_EQ(dialog_->findChild<QLineEdit*>("exportTitle")->placeholderText().toStdString(), "Type one to show it");
 }
 
 TEST_F(EditingSteps, StepsAfterTheMomentOfPausingCanBeEditedToo) {

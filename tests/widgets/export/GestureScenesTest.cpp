@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/history/scenario/Recording.h"
+#include "raftcore/story/StoryBook.h"
+#include "raftcore/story/folding/StepTexts.h"
 #include "tests/support/scene/PictureChecks.h"
 #include "tests/widgets/export/ActedScenes.h"
 #include "widgets/export/Slideshow.h"
@@ -205,6 +207,15 @@ TEST_F(GestureScenes, AnOutdatedAnswerGoesWhenTheSameReadSucceedsAfterARepair) {
     };
     EXPECT_TRUE(hasOutdated(stepWith("heals").moment));
     EXPECT_FALSE(hasOutdated(steps().back().moment));
+}
+
+TEST_F(GestureScenes, AfterAStaleReadALostElectionIsOnlyTheWayBack) {
+    act(write(250, "x=1") + R"(, {"at": 300, "do": "partition", "groups": [[1]]}, )" + write(310, "x=2") +
+            R"(, {"at": 400, "do": "read", "server": 1, "key": "x", "mode": "local"}, {"at": 900, "do": "healAll"})",
+        200);
+    const std::vector<raft::StoryStep> story = raft::storyOf(source_->timeline(), raft::kMainBranch, 0, source_->to());
+    ASSERT_TRUE(std::ranges::any_of(story, raft::isRefusedForItsLog));
+    EXPECT_FALSE(has(texts(), "gets no vote")) << raft::listOf(texts(), "\n");
 }
 
 } // namespace raftarium

@@ -55,19 +55,6 @@ protected:
         }
         return bars;
     }
-    /// All that is written in a sheet.
-    static Texts wordsOn(const scene::Sheet& sheet) {
-        Texts written;
-        for (const scene::PlacedPicture& part : sheet.parts) {
-            for (const scene::Layer& layer : part.picture.layers) {
-                for (const scene::Primitive& each : layer.primitives) {
-                    if (const auto* text = std::get_if<scene::Text>(&each.shape))
-                        written.push_back(text->text);
-                }
-            }
-        }
-        return written;
-    }
 };
 
 TEST_F(LongerScenes, ATitleDoesNotNameWhatHappensOnlyOnTheWay) {

@@ -62,6 +62,19 @@ protected:
             all.push_back(text);
         return all;
     }
+    /// All that is written in a sheet.
+    static Texts wordsOn(const scene::Sheet& sheet) {
+        Texts written;
+        for (const scene::PlacedPicture& part : sheet.parts) {
+            for (const scene::Layer& layer : part.picture.layers) {
+                for (const scene::Primitive& each : layer.primitives) {
+                    if (const auto* text = std::get_if<scene::Text>(&each.shape))
+                        written.push_back(text->text);
+                }
+            }
+        }
+        return written;
+    }
     Texts wordsOfFigure() {
         const PictureLayout layout = layoutOf(*source_, settings_, *formatOf("a.svg"), {source_->moment(1)}, false);
         const scene::Sheet figure = panelsOf(*source_, settings_, layout, always).value();

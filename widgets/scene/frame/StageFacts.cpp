@@ -158,7 +158,10 @@ bool isVoteShown(const Frame& frame, const raft::Host& host) {
     const bool isOfVictory =
         frame.victory.winner != 0 &&
         frame.cluster.server(frame.victory.winner).persistent.currentTerm == state.persistent.currentTerm;
-    return ((isUndecided || isContested || isOfVictory) && !isUncounted) || wantedDetails(frame).votes;
+    // Such a vote has to be seen before it is forgotten.
+    const bool isAtRisk =
+        frame.options.isOfStory && votedFor != host.id() && host.server.defects().has(raft::Defect::forgetVote);
+    return ((isUndecided || isContested || isOfVictory) && !isUncounted) || isAtRisk || wantedDetails(frame).votes;
 }
 
 ServerFact serverFact(const Frame& frame, const Members& members, const raft::Host& host, raft::Time time) {
@@ -599,7 +602,9 @@ StageFacts factsOf(const Frame& frame) {
     readCommitted(cluster, facts);
     facts.lost = lostFacts(frame);
     readBlocked(cluster.network(), facts);
-    facts.defects = defectsIn(cluster);
+    // The texts of a story name them, and its figure has one note for all panels.
+    if (!frame.isFigure() || !frame.options.isOfStory)
+        facts.defects = defectsIn(cluster);
     readJoint(frame, facts);
     if (frame.options.lesson.reveals)
         showOnly(*frame.options.lesson.reveals, cluster, facts);

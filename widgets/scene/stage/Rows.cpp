@@ -58,7 +58,7 @@ public:
                 drawConditions(fact, y);
             else if (rows_.notes.width > 0)
                 drawAnswer(fact.id, y);
-            if (frame_.isFigure() && rows_.labels.width <= 0 && needsRoleWords(fact))
+            if (frame_.isFigure() && canvas_.size.width < kRoomForLabels && needsRoleWords(fact))
                 drawRoleWords(fact, y);
             if (frame_.options.isOfStory && fact.health != Health::stopped)
                 drawBlockade(fact, layout_.seats[row].center);

@@ -9,6 +9,11 @@
 /// The stage in rows: a server per row, with its whole log.
 namespace scene {
 
+/// A stage narrower than this has no labels, except for names that do not fit into their discs.
+inline constexpr double kRoomForLabels = 520;
+/// The share of the stage's width that a name beside its disc may take. In an export, nobody can point at it to read
+/// the rest.
+inline double shareOfName(const ViewOptions& options) { return options.isRecording ? 1.0 / 4 : 1.0 / 6; }
 /// The room below the last row, in rows.
 inline constexpr double kBelowLastRow = 0.17;
 

@@ -16,8 +16,6 @@ namespace scene {
 namespace {
 
 constexpr double kRowsMargin = 8;
-/// A stage narrower than this has no labels.
-constexpr double kRoomForLabels = 520;
 /// The least width of all lanes, relative to a message.
 constexpr double kLeastLanes = 1.65;
 /// The distance between two lanes, in sizes of a message.
@@ -153,9 +151,11 @@ void placeClientRows(const StageFacts& facts, StageLayout& layout) {
 }
 
 /// For role, term and vote, and for names that do not fit into the discs.
-double labelsWidth(const StageFacts& facts, StageLayout& layout, bool isNarrow, const Canvas& canvas) {
+double labelsWidth(const StageFacts& facts, StageLayout& layout, bool isNarrow, const Frame& frame,
+                   const Canvas& canvas) {
     // In sizes of their fonts.
     constexpr double kTermAlone = 1.5;
+    constexpr double kTermBelow = 4.6;
     constexpr double kVoteWidth = 7.6;
     constexpr double kRoleWidth = 6.9;
     constexpr double kTermAndRole = 11;
@@ -168,11 +168,15 @@ double labelsWidth(const StageFacts& facts, StageLayout& layout, bool isNarrow, 
     double names = 0;
     for (const ServerFact& fact : facts.servers)
         names = std::max(names, canvas.measure.width(fact.name, bold));
-    rows.areNamesInDiscs = sizes.detail != Detail::dot &&
-                           (isNarrow || names / bold.size * sizes.texts.leastName <= kWidestName * sizes.radius);
+    rows.areNamesInDiscs =
+        sizes.detail != Detail::dot && ((isNarrow && (!frame.isFigure() || names <= 2 * sizes.radius)) ||
+                                        names / bold.size * sizes.texts.leastName <= kWidestName * sizes.radius);
     if (rows.logs.rowStep < plain.size || (isNarrow && rows.areNamesInDiscs))
         return 0;
-    names = rows.areNamesInDiscs ? 0 : std::min(names, layout.area.width / 6) + bold.size / 2;
+    names = rows.areNamesInDiscs ? 0 : std::min(names, layout.area.width * shareOfName(frame.options)) + bold.size / 2;
+    // The term has a line of its own below the name.
+    if (isNarrow && frame.isFigure() && hasTwoLines(rows.logs))
+        return std::max(names + bold.size / 2, kTermBelow * bold.size);
     if (isNarrow)
         return names + kTermAlone * bold.size;
     return names + (hasTwoLines(rows.logs) ? std::max(kVoteWidth * sizes.texts.least, kRoleWidth * plain.size)
@@ -265,7 +269,7 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
                            ? std::min(kClientBox * rows.logs.texts.least, room - widths.least)
                            : 0;
     double lanes = lanesWidth(room - needed, widths, count, layout, frame);
-    if (frame.isFigure() && rows.labels.width <= 0)
+    if (frame.isFigure() && canvas.size.width < kRoomForLabels)
         lanes = lanesBesideRoleWords(lanes, room - needed, widths, facts, logs, layout);
     lanes = logs.isBoard() ? kRowsMargin : std::max(box, lanes);
     // Values that are only welcome move no disc. They make the cells narrow only if the user asks for them.
@@ -305,7 +309,7 @@ StageLayout rowsLayout(const StageFacts& facts, const ShownLogs& logs, const Fra
     const bool isNarrow = canvas.size.width < kRoomForLabels * rows.logs.texts.unit && !logs.isBoard();
     divideHeight(rows, std::max(facts.clients.size(), frame.options.room.clients), layout.area);
     const StageSizes& sizes = layout.sizes = sizesInRows(rows.logs, layout.area, isNarrow);
-    rows.labels.width = labelsWidth(facts, layout, isNarrow, canvas);
+    rows.labels.width = labelsWidth(facts, layout, isNarrow, frame, canvas);
     divideWidth(facts, logs, frame, canvas, layout);
     for (std::size_t row = 0; row < facts.servers.size(); ++row) {
         const Point center{rows.lanes.right() + 1 + sizes.edge, rows.logs.rowToY(row) + rows.logs.cell.height / 2};

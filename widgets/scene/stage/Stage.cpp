@@ -114,16 +114,17 @@ private:
         if (!isBeside && sizes.detail == Detail::dot)
             return;
         const double inner = sizes.radius - sizes.rim / 2;
-        const double room =
-            isBeside ? layout_.area.width / 6 : inner * (sizes.detail == Detail::name ? 1.8 : kNameRoom);
+        const double room = isBeside ? layout_.area.width * shareOfName(frame_.options)
+                                     : inner * (sizes.detail == Detail::name ? 1.8 : kNameRoom);
         const Font font =
             isBeside ? labelFont(layout_.rows->logs, Weight::bold) : Font{sizes.texts.leastName, Weight::bold};
         const std::vector<std::string> names = fittingNames(facts_, canvas_.measure, font, room);
         const Font small{sizes.texts.least, Weight::medium};
         const bool hasVotes = std::any_of(facts_.servers.begin(), facts_.servers.end(),
                                           [](const ServerFact& each) { return each.showsVote(); });
-        const std::vector<std::string> votes =
-            !hasVotes ? names : fittingNames(facts_, canvas_.measure, small, 2.4 * small.size);
+        const std::vector<std::string> votes = !hasVotes || (isBeside && frame_.options.isRecording)
+                                                   ? names
+                                                   : fittingNames(facts_, canvas_.measure, small, 2.4 * small.size);
         for (std::size_t i = 0; i < names.size(); ++i) {
             ServerFact& fact = facts_.servers[i];
             fact.name = names[i];

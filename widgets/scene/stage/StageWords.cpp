@@ -672,7 +672,7 @@ std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number
     if (side.couldDecide)
         return {words.say(QT_TRANSLATE_NOOP("text", "no majority")),
                 side.running == 0
-                    ? running
+                    ? words.say(QT_TRANSLATE_NOOP("text", "none running here"))
                     : words.say({QT_TRANSLATE_NOOP("text", "only %1 running"), {std::to_string(side.running)}})};
     const bool isMinority = side.voters * 2 < side.all && side.outgoing * 2 <= side.allOutgoing;
     return {words.say(isMinority ? QT_TRANSLATE_NOOP("text", "minority") : QT_TRANSLATE_NOOP("text", "no majority")),
