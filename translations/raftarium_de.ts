@@ -31079,10 +31079,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Der Client bekommt keine Antwort.</translation>
     </message>
     <message>
-        <source>Their disks have kept term, vote and log. They must learn again how much of it is committed.</source>
-        <translation>Ihre Platten haben Term, Stimme und Log behalten. Wie viel davon committet ist, müssen sie neu erfahren.</translation>
-    </message>
-    <message>
         <source>The two running servers do not reach each other, so nobody can be elected.</source>
         <translation>Die beiden laufenden Server erreichen einander nicht, also kann niemand gewählt werden.</translation>
     </message>
@@ -31645,10 +31641,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 does not lead, and refuses %2.</source>
         <translation>%1 ist nicht Leader und lehnt %2 ab.</translation>
-    </message>
-    <message>
-        <source>Only with an entry of its own term does %1 learn of the earlier commit of %2, which has survived.</source>
-        <translation>Erst mit einem Eintrag aus dem eigenen Term erfährt %1 vom früheren Commit von %2, der erhalten geblieben ist.</translation>
     </message>
     <message>
         <source>The answers from %1 to %2 are dropped.</source>
@@ -32533,6 +32525,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>none running here</source>
         <translation>hier keiner in Betrieb</translation>
+    </message>
+    <message>
+        <source>The earlier commit of %2 has survived. %1 learns of it only with an entry of its own term.</source>
+        <translation>Der frühere Commit von %2 ist erhalten geblieben. %1 erfährt davon erst mit einem Eintrag aus dem eigenen Term.</translation>
+    </message>
+    <message>
+        <source>Their disks have kept term, vote and log.</source>
+        <translation>Ihre Platten haben Term, Stimme und Log behalten.</translation>
+    </message>
+    <message>
+        <source>They must learn again how much of it is committed.</source>
+        <translation>Wie viel davon committet ist, müssen sie neu erfahren.</translation>
+    </message>
+    <message>
+        <source>%1 now has the leader&apos;s log: it got %2.</source>
+        <translation>%1 hat jetzt das Log des Leaders: Er hat %2 bekommen.</translation>
     </message>
 </context>
 </TS>

@@ -31047,10 +31047,6 @@ Click to go to the event that wrote it.</source>
         <translation>客户端得不到回复。</translation>
     </message>
     <message>
-        <source>Their disks have kept term, vote and log. They must learn again how much of it is committed.</source>
-        <translation>它们的磁盘保留了任期、投票和日志。其中哪些已提交，要重新获知。</translation>
-    </message>
-    <message>
         <source>The two running servers do not reach each other, so nobody can be elected.</source>
         <translation>两台运行中的服务器互相无法到达，所以谁也无法当选。</translation>
     </message>
@@ -31613,10 +31609,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 does not lead, and refuses %2.</source>
         <translation>%1 不是领导者，所以拒绝了 %2。</translation>
-    </message>
-    <message>
-        <source>Only with an entry of its own term does %1 learn of the earlier commit of %2, which has survived.</source>
-        <translation>有了自己任期的条目，%1 才得知 %2 早已提交，而且保留了下来。</translation>
     </message>
     <message>
         <source>The answers from %1 to %2 are dropped.</source>
@@ -32501,6 +32493,22 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>none running here</source>
         <translation>这一侧没有在运行的</translation>
+    </message>
+    <message>
+        <source>The earlier commit of %2 has survived. %1 learns of it only with an entry of its own term.</source>
+        <translation>%2 早已提交，而且保留了下来。有了自己任期的条目，%1 才得知这一点。</translation>
+    </message>
+    <message>
+        <source>Their disks have kept term, vote and log.</source>
+        <translation>它们的磁盘保留了任期、投票和日志。</translation>
+    </message>
+    <message>
+        <source>They must learn again how much of it is committed.</source>
+        <translation>其中哪些已提交，要重新获知。</translation>
+    </message>
+    <message>
+        <source>%1 now has the leader&apos;s log: it got %2.</source>
+        <translation>%1 现在有了领导者的日志：它收到了 %2。</translation>
     </message>
 </context>
 </TS>

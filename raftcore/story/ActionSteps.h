@@ -9,6 +9,8 @@ namespace raft::story {
 
 inline constexpr const char* kKeepsHigherTerm =
     QT_TRANSLATE_NOOP("text", "Its disk has kept term %1, which is higher than the leader's.");
+inline constexpr const char* kLeadsWithoutCommitted =
+    QT_TRANSLATE_NOOP("text", "%2 was committed, but %1 leads without it.");
 inline constexpr const char* kStartsFromSnapshot =
     QT_TRANSLATE_NOOP("text", "%1 takes its state and the list of voters from its snapshot.");
 /// What a restart says if the server has missed nothing, with an empty log and with entries. A short story can do

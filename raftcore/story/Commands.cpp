@@ -497,8 +497,7 @@ static Text commitsLearntLate(const Telling& telling, Index known, Index firstNe
     if (earlier.empty() || std::any_of(telling.cluster.hosts().begin(), telling.cluster.hosts().end(), knows))
         return {};
     return {QT_TRANSLATE_NOOP(
-                "text",
-                "Only with an entry of its own term does %1 learn of the earlier commit of %2, which has survived."),
+                "text", "The earlier commit of %2 has survived. %1 learns of it only with an entry of its own term."),
             {telling.name(), commandNames(earlier)}};
 }
 

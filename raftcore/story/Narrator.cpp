@@ -109,7 +109,7 @@ void Narrator::tellViolations(const Telling& telling, const Safety& safety) {
         const Host* leader = telling.cluster.findHost(each.witness.server);
         if (missing && missing->isNamed() && leader && leads(*leader) &&
             !explaining::holdsEntryOf(committed, leader->server.state().persistent.log, each.index)) {
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "%2 was committed, but %1 leads without it."),
+            addSentences(text, {kLeadsWithoutCommitted,
                                 {telling.cluster.nameOf(leader->id()),
                                  commandNames({{each.index, committed.at(each.index)}}, Place::atBeginning)}});
         } else if (Text clash = clashText(each, telling.cluster); !clash.empty()) {

@@ -166,6 +166,14 @@ bool wasRefusedBefore(const raft::StoryStep& step, const Story& story) {
     });
 }
 
+/// Whether a server that was cut off unseats the first leader. After an earlier change of leader, that is a side issue.
+bool isAboutReturningServer(const Story& story) {
+    const auto unseats =
+        std::ranges::find_if(story, [&story](const raft::StoryStep& each) { return raft::unseatsLeader(story, each); });
+    return unseats != story.end() &&
+           std::ranges::count(story.begin(), unseats, raft::StoryKind::leader, &raft::StoryStep::kind) <= 1;
+}
+
 /// `step` is one of `story`.
 scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const Story& proposed, bool isRoutine,
                          const raft::BranchHistory& history) {
@@ -191,6 +199,9 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
             raft::addSentences(failure, raft::story::kRaisesTerm);
         parts.shortest = words.say(failure);
     }
+    // It says how far the term of the returning server has risen.
+    if (step.text.source == raft::story::kHeals && isAboutReturningServer(story))
+        parts.shortest = parts.brief;
     // That a command is sent is not the news then.
     if (step.kind == raft::StoryKind::stuck && step.text.source == raft::story::kSent)
         parts.shortest = parts.brief;

@@ -280,19 +280,9 @@ static double drawNote(scene::Sketch& sketch, const raft::Text& note, const scen
            kFont.size / 2;
 }
 
-/// Whether a client has sent a request during the outage, if there is one.
-static bool meetsOutage(const raft::ClientFacts& facts, const raft::BranchHistory& history) {
-    return facts.outage && std::ranges::any_of(facts.requests, [&](const raft::SeenRequest& each) {
-               return each.request.event >= facts.outage->first &&
-                      (!facts.outage->isOver ||
-                       each.request.submitted < history.timeAfter(facts.outage->first) + facts.outage->duration);
-           });
-}
-
 /// What the panel that was drawn last has to say about the clients, whose state was `before` in the one before it.
 static raft::ClientFacts clientNews(ExportSource& source, const raft::ClientFacts& before, const raft::ClientFacts& now,
                                     const std::string& text, bool isLast) {
-    const raft::BranchHistory& history = source.timeline().history();
     raft::ClientFacts news = scene::newsSince(before, now);
     // The answer to a write that nobody has heard of would be taken for that of the request in the text.
     std::erase_if(news.requests, [&](const raft::SeenRequest& each) {
@@ -306,12 +296,9 @@ static raft::ClientFacts clientNews(ExportSource& source, const raft::ClientFact
     if (const raft::Request* boxed = scene::requestToShow(source.maker().frame());
         boxed && boxed->status != raft::RequestStatus::waiting)
         std::erase_if(news.requests, [boxed](const raft::SeenRequest& each) { return each.request.id == boxed->id; });
-    // An outage gets one note, with its length. If an action has begun it and no client has met it, the figure is
-    // about something else.
-    news.outage = now.outage && !now.outage->isOver ? (isLast ? now.outage : std::nullopt) : news.outage;
-    if (news.outage && !news.outage->isHandover && history.actionAt(news.outage->first - 1) &&
-        !meetsOutage(now, history))
-        news.outage.reset();
+    // An outage gets one note, with its length.
+    if (now.outage && !now.outage->isOver)
+        news.outage = isLast ? now.outage : std::nullopt;
     return news;
 }
 

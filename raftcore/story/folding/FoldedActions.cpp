@@ -95,9 +95,11 @@ Text keptByDisksText(StepRun run, const Cluster& names) {
         if (says(step.text, kStartsFromSnapshot))
             restored.insert(step.servers.front());
     }
-    if (restored.empty())
-        return QT_TRANSLATE_NOOP(
-            "text", "Their disks have kept term, vote and log. They must learn again how much of it is committed.");
+    if (restored.empty()) {
+        Text text(QT_TRANSLATE_NOOP("text", "Their disks have kept term, vote and log."));
+        addSentences(text, kLearnCommitsAgain);
+        return text;
+    }
     const ServerSet others = serversOf(unionOf(run, Kind::action)).without(restored);
     Text text = counted(restored.size(), QT_TRANSLATE_NOOP("text", "%1 takes its state from its snapshot."),
                         QT_TRANSLATE_NOOP("text", "%1 take their states from their snapshots."),

@@ -8,6 +8,9 @@
 
 namespace raft::story {
 
+inline constexpr const char* kLearnCommitsAgain =
+    QT_TRANSLATE_NOOP("text", "They must learn again how much of it is committed.");
+
 /// Actions that people think of as one become one step: several crashes, the cuts around a server, a moved partition.
 Steps withActionsMerged(const Steps& steps, const Cluster& names, const IsPinned& isPinned);
 /// "S2 and S5 time out together, and ask for votes in term 2."

@@ -130,6 +130,26 @@ Steps withoutRepeatedFailures(const Steps& steps) {
     return result;
 }
 
+Steps withoutLateRefusals(const Steps& steps, const IsPinned& isPinned) {
+    Steps result;
+    ServerSet refused;
+    std::string wonTerm;
+    for (const StoryStep& step : steps) {
+        // The sentence about what it lacks ends with the candidate's term.
+        const auto isOfWonTerm = [&wonTerm](const Text& each) {
+            return each.source == kLacks && each.arguments.size() > 2 && each.arguments.back() == wonTerm;
+        };
+        const bool isRepeated = isRefusedForItsLog(step) && refused.contains(step.servers.front());
+        if (!isRepeated || isPinned(step.event) || std::ranges::none_of(step.text.next, isOfWonTerm))
+            result.push_back(step);
+        if (isRefusedForItsLog(step))
+            refused.insert(step.servers.front());
+        else if (isVictory(step.text))
+            wonTerm = step.text.arguments[1];
+    }
+    return result;
+}
+
 Steps withFailuresAsOne(const Steps& steps, const Cluster& names) {
     const auto continues = [](StepRun run, const StoryStep& next) {
         return run.back().text.source == kCannotWin && next.text.source == kCannotWin && says(next.text, kRaisesTerm) &&

@@ -21,6 +21,8 @@ void takeBackFalseDefeats(Steps& steps);
 void takeBackFalseRescues(Steps& steps);
 /// The story says after each action who cannot win. Once is enough, until the server has been in a won election.
 Steps withoutRepeatedFailures(const Steps& steps);
+/// A server that was refused before need not be refused again for a term that already has its winner.
+Steps withoutLateRefusals(const Steps& steps, const IsPinned& isPinned);
 /// "S1 and S2 ask for votes, but none of them can win."
 Steps withFailuresAsOne(const Steps& steps, const Cluster& names);
 /// An election takes in the old leader's giving way, and the timeout by hand that began it.

@@ -482,6 +482,19 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
     return steps;
 }
 
+/// Once a leader lacks a committed entry, getting its log is no recovery.
+void rewordCatchUpsAfterLoss(Steps& steps) {
+    const auto reword = [](Text& text) {
+        if (text.source == kHasCaughtUp)
+            text.source = QT_TRANSLATE_NOOP("text", "%1 now has the leader's log: it got %2.");
+    };
+    const auto isLoss = [](const StoryStep& each) { return says(each.text, kLeadsWithoutCommitted); };
+    for (auto step = std::ranges::find_if(steps, isLoss); step != steps.end(); ++step) {
+        reword(step->text);
+        std::ranges::for_each(step->text.next, reword);
+    }
+}
+
 // ---- Moments.
 
 /// Of a mistake that is made again after a fault, the last time is the one that does harm.
@@ -572,7 +585,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
         std::erase_if(steps, [&](const StoryStep& each) { return each.kind == Kind::repair && !isPinned(each.event); });
     takeBackFalseDefeats(steps);
     takeBackFalseRescues(steps);
-    steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
+    steps = withFailuresAsOne(withoutRepeatedFailures(withoutLateRefusals(steps, isPinned)), end);
     steps = withReceiversAsOne(steps, kVotesForStopped, kSeveralVoteForStopped, end, isPinned);
     steps = withReceiversAsOne(steps, kVoteIsLate, kVotesAreLate, end, isPinned);
     steps = withReceiversAsOne(steps, kRefusesOvertaken, kRefuseOvertaken, end, isPinned);
@@ -587,7 +600,9 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withOneStepPerEvent(withActionsMerged(withRepairsAsOne(steps, end), end, isPinned));
     tellWaitOnce(steps);
     shortenRepeatedStepDowns(steps);
-    showWhatCrashForgets(steps);
+    if (isAboutApplyingAgain(steps))
+        showWhatCrashForgets(steps);
+    rewordCatchUpsAfterLoss(steps);
     nameShutdowns(steps);
     if (end.timing().electionTimers == TimerMode::automatic)
         nameEarlyTimeouts(steps);

@@ -10,7 +10,6 @@
 #include <algorithm>
 #include <limits>
 #include <map>
-#include <ranges>
 
 namespace raft {
 
@@ -323,7 +322,10 @@ static bool relieveLongestText(Steps& shown, const Steps& all, const std::set<Ev
     const std::vector<int> importances = importancesOf(shown, kept);
     Steps best;
     std::pair<std::size_t, int> least{before - 1, std::numeric_limits<int>::max()};
-    for (const StoryStep& wanted : std::views::join(named)) {
+    Steps withoutPicture;
+    for (const Steps& each : named)
+        withoutPicture.append_range(each);
+    for (const StoryStep& wanted : withoutPicture) {
         for (std::size_t i = 0; i + 1 < shown.size(); ++i) {
             if (kept.contains(shown[i].event) || !canSparePicture(shown, named, i))
                 continue;

@@ -5,6 +5,7 @@
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
+#include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/FoldedChanges.h"
 
 #include <algorithm>
@@ -89,7 +90,8 @@ Text briefTextOf(const StoryStep& step) {
                   });
     if (text.source == kBeginsJoint)
         text.source = kBeginsJointInShort;
-    if (!text.next.empty() && !says(text, kAbsentVoteCounts))
+    // Where a vote should not have been given, it matters whose it was.
+    if (!text.next.empty() && !says(text, kAbsentVoteCounts) && step.kind != Kind::violation)
         shortenVictory(text);
     std::for_each(text.next.begin(), text.next.end(), shortenVictory);
     return text;
@@ -122,6 +124,8 @@ static Text withoutTimeout(const StoryStep& step) {
 }
 
 StoryStep forVideo(StoryStep step) {
+    // Nothing moves while it is read.
+    std::erase(step.text.next, Text(kLearnCommitsAgain));
     if (step.kind == Kind::leader || isVictory(step.text) || isRefusedForItsLog(step) ||
         step.text.source == kTimesOutAndDeposes) {
         step.text = withoutTimeout(step);
@@ -175,6 +179,19 @@ static Text shortRefusalOf(const StoryStep& step) {
                                     : QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so cannot win."),
                                 each.arguments});
         else if (each.source == kEndsInOlderTerm || each.source == kHasOlderTerm)
+            addSentences(text, each);
+    }
+    return text;
+}
+
+/// The fewest words for a step in which a change is committed.
+static Text shortChangeOf(const StoryStep& step) {
+    Text text = firstSentenceOf(step.text);
+    if (tellsWholeChange(step))
+        addSentences(text, QT_TRANSLATE_NOOP("text", "The change is committed."));
+    // Later steps count on a new number of votes.
+    for (const Text& each : step.text.next) {
+        if (each.source == kMajorityIsNow && each.arguments[0] != each.arguments[2])
             addSentences(text, each);
     }
     return text;
@@ -236,18 +253,11 @@ Text shortestTextOf(const StoryStep& step) {
         });
         return victory == later.end() ? text : *victory;
     }
-    if (tellsWholeChange(step))
-        addSentences(text, QT_TRANSLATE_NOOP("text", "The change is committed."));
-    // Later steps count on a new number of votes.
-    for (const Text& each : step.text.next) {
-        if (each.source == kMajorityIsNow && (text.source == kChangeCommitted || tellsWholeChange(step)) &&
-            each.arguments[0] != each.arguments[2])
-            addSentences(text, each);
-    }
+    if (text.source == kChangeCommitted || tellsWholeChange(step))
+        return shortChangeOf(step);
     // A crown must not vanish without a word or without its cause, and a log must not grow without one.
     if (step.kind == Kind::stepsDown || step.kind == Kind::caughtUp || step.kind == Kind::snapshot ||
-        tellsLastMessage(text) || text.source == kAsksThoughRemoved || text.source == kChangeCommitted ||
-        !stepDownOf(step).empty())
+        tellsLastMessage(text) || text.source == kAsksThoughRemoved || !stepDownOf(step).empty())
         return text;
     const bool isSending = (text.source == kSent || text.source == kCompetingSent) && !step.commands.empty() &&
                            step.commands.front().index > 0;

@@ -145,12 +145,12 @@ static bool tells(const std::vector<StoryStep>& steps, const char* sentence) {
 
 /// Whether the changes of members, however many they are, end with another voter in the place of a removed one.
 static bool replacesServer(const std::vector<StoryStep>& steps) {
-    const auto has = [](const char* sentence) {
-        return [sentence](const StoryStep& each) { return story::says(each.text, sentence); };
-    };
-    const auto first = std::ranges::find_if(steps, has(story::kBeginsJoint));
-    const auto last = std::find_if(steps.rbegin(), steps.rend(), has(story::kChangeCommitted));
-    if (first == steps.end() || last == steps.rend() || std::ranges::count_if(steps, has(story::kIsRemoved)) != 1 ||
+    const auto removesOne = [](const StoryStep& each) { return story::says(each.text, story::kIsRemoved); };
+    const auto first =
+        std::ranges::find_if(steps, [](const StoryStep& each) { return each.text.source == story::kBeginsJoint; });
+    const auto last = std::find_if(steps.rbegin(), steps.rend(),
+                                   [](const StoryStep& each) { return each.text.source == story::kChangeCommitted; });
+    if (first == steps.end() || last == steps.rend() || std::ranges::count_if(steps, removesOne) != 1 ||
         tells(steps, story::kAreRemoved))
         return false;
     int growth = 0;

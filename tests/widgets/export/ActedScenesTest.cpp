@@ -251,7 +251,7 @@ TEST_F(ActedScenes, APowerCutEndsOnWhatHasSurvived) {
             write(1200, "y=2"),
         130);
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
-        EXPECT_TRUE(has(told, "the earlier commit of x=1, which has survived.")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "The earlier commit of x=1 has survived.")) << raft::listOf(told, "\n");
 }
 
 TEST_F(ActedScenes, ARewordedPanelKeepsTheActionBeforeItOnce) {

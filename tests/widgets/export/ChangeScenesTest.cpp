@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/history/scenario/Recording.h"
 #include "tests/widgets/export/ActedScenes.h"
-#include "widgets/scene/stage/DiscWords.h"
 
 // Scenes in which a change of members is one action among others.
 
@@ -101,10 +100,10 @@ TEST_F(ChangeScenes, ShortEntriesLeaveTheirRoomToALongCommand) {
 
 TEST_F(ChangeScenes, AStoppedLearnerIsStillCalledALearner) {
     actDemotionsAndCrashes();
-    static_cast<void>(source_->picture(steps().back().moment, source_->look({960, 540}, {scene::Part::stage}), true));
-    const scene::StageFacts facts = scene::factsOf(source_->maker().frame());
-    ASSERT_EQ(facts.find(5)->health, scene::Health::stopped);
-    EXPECT_EQ(scene::roleWord(*facts.find(5), scene::Words()), "learner");
+    const Texts words =
+        wordsOn(source_->picture(steps().back().moment, source_->look({960, 540}, {scene::Part::stage}), true));
+    EXPECT_EQ(std::ranges::count(words, "learner"), 2) << raft::listOf(words, "\n");
+    EXPECT_TRUE(source_->maker().describe({scene::Part::stage, scene::serverId(5)}, {}).starts_with("S5, stopped"));
 }
 
 TEST_F(ChangeScenes, TheReasonForAStuckChangeIsNotGivenTwiceInARow) {

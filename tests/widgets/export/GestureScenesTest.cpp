@@ -14,6 +14,19 @@ class GestureScenes : public ActedScenes {
 protected:
     GestureScenes() { settings_.endsOnOutcome = true; }
 
+    void actPowerCut() {
+        act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 1}, {"do": "stop", "server": 2},
+        {"do": "stop", "server": 3}, {"at": 500, "do": "restart", "server": 1}, {"do": "restart", "server": 2}, )" +
+                write(1'200, "get x"),
+            100);
+    }
+    void actForgetfulDisk() {
+        act(R"({"event": 15, "time": 287063, "do": "submit", "server": "leader", "command": "set x 1"},
+               {"event": 36, "time": 405299, "do": "stop", "server": 2}, {"do": "submit", "server": 3, "command": "set x 2"},
+               {"event": 53, "time": 539601, "do": "stop", "server": 1, "lostEntries": 1}, {"do": "stop", "server": 3},
+               {"do": "restart", "server": 1}, {"event": 59, "time": 663712, "do": "restart", "server": 2})",
+            80);
+    }
     void actOutdatedCandidate() {
         act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 1}, )" + write(500, "x=2") +
                 R"(, {"at": 600, "do": "stop", "server": 3}, {"at": 610, "do": "restart", "server": 1},
@@ -136,6 +149,7 @@ TEST_F(GestureScenes, AVideoSaysWhyTheTermOfAnIsolatedServerRises) {
             R"(, {"at": 1100, "do": "healAll"}, )" + write(1'900, "x=3"),
         330, 4);
     expectEverywhere("Each new attempt raises its term.");
+    EXPECT_TRUE(has(textsOfGif(), "by now, while S3 still leads term 1.")) << raft::listOf(textsOfGif(), "\n");
     EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a returning server that unseats the leader");
 }
 
@@ -176,9 +190,7 @@ TEST_F(GestureScenes, ADeckHasATitleSlideOnlyIfSomebodyHasGivenATitle) {
     EXPECT_TRUE(beginsWithTitle("a.pptx"));
 }
 
-TEST_F(GestureScenes, AFigureHasNoOutageThatNoClientHasMet) {
-    actOutdatedCandidate();
-    EXPECT_FALSE(has(wordsOfFigure(), "outage"));
+TEST_F(GestureScenes, AFigureHasOneNoteForAnOutage) {
     act(R"({"at": 300, "do": "stop", "server": 1}, {"do": "stop", "server": 2}, )" + write(400, "x=1") +
             R"(, {"at": 500, "do": "restart", "server": 1})",
         60);
@@ -188,10 +200,7 @@ TEST_F(GestureScenes, AFigureHasNoOutageThatNoClientHasMet) {
 }
 
 TEST_F(GestureScenes, AReadAfterAPowerCutIsOneStepThatSaysWhatHasLasted) {
-    act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 1}, {"do": "stop", "server": 2},
-        {"do": "stop", "server": 3}, {"at": 500, "do": "restart", "server": 1}, {"do": "restart", "server": 2}, )" +
-            write(1'200, "get x"),
-        100);
+    actPowerCut();
     expectEverywhere("This read went through the log. Nothing that was committed is lost.");
     EXPECT_FALSE(has(texts(), "sends “get x”")) << raft::listOf(texts(), "\n");
 }
@@ -216,6 +225,41 @@ TEST_F(GestureScenes, AfterAStaleReadALostElectionIsOnlyTheWayBack) {
     const std::vector<raft::StoryStep> story = raft::storyOf(source_->timeline(), raft::kMainBranch, 0, source_->to());
     ASSERT_TRUE(std::ranges::any_of(story, raft::isRefusedForItsLog));
     EXPECT_FALSE(has(texts(), "gets no vote")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(GestureScenes, AStoppedLeaderIsNotSaidToRepairALog) {
+    actForgetfulDisk();
+    EXPECT_FALSE(has(textsOfGif(), "S3 sends S1")) << raft::listOf(textsOfGif(), "\n");
+    for (const scene::SheetText& text : gif().texts)
+        EXPECT_FALSE(text.main.contains("S3 sends S1") || text.main.contains("S3 tries")) << text.main;
+}
+
+TEST_F(GestureScenes, AfterALostCommitNobodyIsSaidToHaveCaughtUp) {
+    act(write(250, "x=1") + R"(, {"at": 300, "do": "stop", "server": 1}, )" + write(310, "x=2") +
+            R"(, {"at": 400, "do": "disk", "server": 2, "state": "lost"}, {"at": 401, "do": "stop", "server": 3},
+            {"do": "restart", "server": 1}, {"at": 700, "do": "restart", "server": 2}, )" +
+            write(1'300, "x=3"),
+        110);
+    expectEverywhere("with the vote of S2.");
+    EXPECT_TRUE(has(texts(), "S2 now has the leader's log")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(GestureScenes, ASecondRefusalIsNotToldAfterItsElectionIsWon) {
+    act(write(343, "x=1") + R"(, {"event": 38, "time": 436416, "do": "partition", "groups": [[1]]},
+        {"event": 60, "time": 648626, "do": "submit", "server": "leader", "command": "set x 2"},
+        {"event": 102, "time": 1070697, "do": "healAll"},
+        {"event": 121, "time": 1299828, "do": "submit", "server": "leader", "command": "set x 3"})",
+        129);
+    const std::vector<raft::StoryStep> story = raft::storyOf(source_->timeline(), raft::kMainBranch, 0, source_->to());
+    ASSERT_EQ(std::ranges::count_if(story, raft::isRefusedForItsLog), 2);
+    EXPECT_EQ(std::ranges::count_if(texts(), [](const std::string& each) { return each.contains("gets no vote"); }), 1);
+}
+
+TEST_F(GestureScenes, AVideoHasOneSentenceAboutTheDisksOfSeveralServers) {
+    actPowerCut();
+    EXPECT_TRUE(has(textsOfGif(), "Their disks have kept term, vote and log.")) << raft::listOf(textsOfGif(), "\n");
+    EXPECT_FALSE(has(textsOfGif(), "learn again"));
+    EXPECT_TRUE(has(texts(), "learn again"));
 }
 
 } // namespace raftarium

@@ -63,7 +63,7 @@ TEST_F(NamedScenes, ARefusalSaysThatItsCandidateHasTimedOut) {
     EXPECT_TRUE(stepWith("gets no vote").text.starts_with("Tokyo hears from no leader")) << raft::listOf(texts(), "\n");
 }
 
-TEST_F(NamedScenes, AFigureHasAnOutageThatNoActionHasBegun) {
+TEST_F(NamedScenes, AFigureHasAnOutageThatNoClientMeets) {
     actBrokenLink();
     EXPECT_TRUE(has(wordsOfFigure(), "over after"));
 }

@@ -36,6 +36,7 @@ std::optional<raft::Term> firstShownTerm(const ShownLogs& logs) {
 std::vector<EntryKeyItem> entryKeyItems(raft::Term term, const StageFacts& facts, const ShownLogs& logs,
                                         const Words& words) {
     std::vector<EntryKeyItem> items;
+    items.reserve(kEntryKey.size());
     for (const auto& [state, name] : kEntryKey)
         items.push_back({words.say(name), EntryFact{1, term, state}});
     std::ranges::stable_partition(items,

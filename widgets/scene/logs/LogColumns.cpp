@@ -91,7 +91,7 @@ public:
             if (steady < commands_)
                 geometry_.fonts.command = std::max(std::min(fonts_.command, geometry_.texts.least),
                                                    std::floor(fonts_.command * steady / commands_));
-            if (isOfStory && leastFolded == 0 && kept_.commands.size() == kept_.entries &&
+            if (isOfStory && leastFolded == 0 && kept_.entries > 0 && kept_.commands.size() == kept_.entries &&
                 wantedStep(kept_.command) > steady)
                 fitEachColumn();
             return;
@@ -138,9 +138,9 @@ private:
 
     /// Columns with short words leave their room to long commands. If that is not enough, only the longest are cut.
     void fitEachColumn() {
-        std::vector<double> wanted;
-        for (const double command : kept_.commands)
-            wanted.push_back(wantedStep(command));
+        std::vector<double> wanted = kept_.commands;
+        for (double& each : wanted)
+            each = wantedStep(each);
         std::vector<double> ascending = wanted;
         std::ranges::sort(ascending);
         double left = room(false);

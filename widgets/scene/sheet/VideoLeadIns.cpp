@@ -67,6 +67,10 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         if (!event.message ||
             !(event.reason(raft::Reason::appendRefusedMissing) || event.reason(raft::Reason::appendRefusedTerm)))
             continue;
+        // A message can outlive its leader, but no repair follows then.
+        if (const raft::Host* sender = cursor.cluster().findHost(event.message->message->from);
+            sender && sender->stopped)
+            continue;
         match.reset();
         if (!first)
             std::tie(first, leader) = std::pair(i, event.message->message->from);

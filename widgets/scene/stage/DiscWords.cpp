@@ -164,9 +164,8 @@ private:
 } // namespace
 
 std::string roleWord(const ServerFact& fact, const Words& words) {
-    // Its grey disc says that it is stopped, and it must not be taken for a voter that has crashed.
-    if (fact.health == Health::stopped &&
-        (fact.membership == Membership::removed || fact.membership == Membership::learner))
+    // Its grey disc says that it is stopped, and it must not be taken for a member that has crashed.
+    if (fact.health == Health::stopped && fact.membership == Membership::removed)
         return membershipWord(fact.membership, words);
     if (fact.health == Health::stopped)
         return words.say(QT_TRANSLATE_NOOP("text", "stopped"));

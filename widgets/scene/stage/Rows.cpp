@@ -243,6 +243,13 @@ private:
                     {faded(theme_.accent, theme_.outlined ? 1 : 0.45), 2, {}});
     }
 
+    /// In a story, a stopped learner must not be taken for a missing voter. Its grey disc says that it is stopped.
+    [[nodiscard]] std::string shownRole(const ServerFact& fact) const {
+        const bool isStoppedLearner = fact.health == Health::stopped && fact.membership == Membership::learner;
+        return isStoppedLearner && frame_.options.isOfStory ? membershipWord(fact.membership, canvas_.words)
+                                                            : roleWord(fact, canvas_.words);
+    }
+
     void drawLabels(const ServerFact& fact, Point disc) {
         const std::string number = fact.isTermKnown ? std::to_string(fact.term) : "?";
         if (rows_.labels.width <= 0)
@@ -255,7 +262,7 @@ private:
         const std::string term = canvas_.words.say({QT_TRANSLATE_NOOP("text", "term %1"), {number}});
         const std::string vote = voteWords(fact);
         // Without a line of its own, a follower's vote takes the place of its role.
-        std::string role = fact.showsVote() && !hasVoteLine() ? vote : roleWord(fact, canvas_.words);
+        std::string role = fact.showsVote() && !hasVoteLine() ? vote : shownRole(fact);
         if (fact.role == RoleFact::preCandidate && fact.health == Health::running &&
             !fits(role, font, end - rows_.labels.x))
             role = "PreVote";
@@ -351,7 +358,7 @@ private:
         const Font strong{plain_.size, Weight::bold};
         const bool isRoleObvious =
             fact.leads() || (fact.role == RoleFact::follower && fact.membership != Membership::learner);
-        const std::string role = roleWord(fact, canvas_.words);
+        const std::string role = shownRole(fact);
         std::vector<std::pair<std::string, Font>> lines;
         if (!isRoleObvious && fits(role, strong, room))
             lines.emplace_back(role, strong);
