@@ -186,7 +186,8 @@ static Text shortRefusalOf(const StoryStep& step) {
 
 /// The fewest words for a step in which a change is committed.
 static Text shortChangeOf(const StoryStep& step) {
-    Text text = firstSentenceOf(step.text);
+    // A video shows that beginning earlier, and takes it off this text.
+    Text text = tellsWholeChange(step) ? beginningOfChange(step) : firstSentenceOf(step.text);
     if (tellsWholeChange(step))
         addSentences(text, QT_TRANSLATE_NOOP("text", "The change is committed."));
     // Later steps count on a new number of votes.

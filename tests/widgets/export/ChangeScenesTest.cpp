@@ -130,4 +130,13 @@ TEST_F(ChangeScenes, BesideAShutdownAnotherStopIsNotCalledACrash) {
     EXPECT_FALSE(source_->title().contains("crash")) << source_->title();
 }
 
+TEST_F(ChangeScenes, AVideoThatIsShortOfTimeSaysTheRequestOnce) {
+    settings_.length = 26;
+    settings_.videoContent = VideoContent::story;
+    actGrowthAndCrashes();
+    const Texts told = textsOfGif();
+    EXPECT_TRUE(has(told, "S4 catches up as a learner. The change is committed.")) << raft::listOf(told, "\n");
+    EXPECT_FALSE(has(told, "learner. An operator asks")) << raft::listOf(told, "\n");
+}
+
 } // namespace raftarium
