@@ -224,7 +224,7 @@ TEST_F(EditingSteps, AStepThatIsOnlyNamedHasHalfATickAndCanBeDropped) {
 TEST_F(EditingSteps, TheTitleBoxProposesTheTitleOfTheExport) {
     electLeader();
     chooseFromStage(scene::serverId(cluster().leader()), {qPrintable(QString("Stop S%1").arg(cluster().leader()))});
-    openSteps(ExportPurpose::page);
+    openSteps(ExportPurpose::handout);
     // The election is still to come in the window.
     EXPECT_EQ(dialog_->findChild<QLineEdit*>("exportTitle")->placeholderText().toStdString(),
               "Raft, step by step: a crash and a new election");
