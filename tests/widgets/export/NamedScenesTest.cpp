@@ -97,4 +97,14 @@ TEST_F(NamedScenes, AMistakeThatStallsIsToldWhereItDoesHarm) {
     EXPECT_GT(mistake.moment.events, history().actions().back().event + 1);
 }
 
+TEST_F(NamedScenes, EachServerWhoseRefusalIsDrawnIsLabelledSo) {
+    act(R"({"event": 25, "time": 253713, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 55, "time": 347293, "do": "partition", "groups": [[2]]},
+           {"event": 96, "time": 562159, "do": "submit", "server": "leader", "command": "set x 2"},
+           {"event": 145, "time": 793185, "do": "healAll"})",
+        181, 5);
+    ASSERT_TRUE(has(texts(), "no vote from S1, S3, S4 and S5")) << raft::listOf(texts(), "\n");
+    EXPECT_EQ(std::ranges::count(wordsOfSlides(), "refused S2"), 4);
+}
+
 } // namespace raftarium

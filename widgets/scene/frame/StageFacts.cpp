@@ -31,23 +31,26 @@ std::vector<VoteFact> votesOf(const raft::ServerState& state, const Frame::Victo
     return votes;
 }
 
-/// A still draws the votes that are on their way like those that have arrived. So a refused candidate counts them too,
-/// unless that would make it a winner.
+/// A still draws the answers that are on their way like those that have arrived. So a refused candidate counts them
+/// too, unless that would make it a winner.
 void countDrawnVotes(const Frame& frame, const raft::ServerState& candidate, std::vector<VoteFact>& votes) {
     if (!frame.arrows || !frame.options.isOfStory || candidate.role != raft::Role::candidate ||
         candidate.votesDenied.empty())
         return;
     raft::ServerSet granted = candidate.votesGranted;
+    raft::ServerSet denied;
     for (const FigureArrow& arrow : *frame.arrows) {
         const raft::Message& vote = *arrow.message.message;
-        if (!arrow.isLost && vote.kind() == raft::MessageKind::requestVoteReply && !vote.isDenial() &&
-            vote.to == candidate.id && vote.term == candidate.persistent.currentTerm)
-            granted.insert(vote.from);
+        if (!arrow.isLost && vote.kind() == raft::MessageKind::requestVoteReply && vote.to == candidate.id &&
+            vote.term == candidate.persistent.currentTerm)
+            (vote.isDenial() ? denied : granted).insert(vote.from);
     }
     if (candidate.configuration.isMajority(granted))
         return;
     for (VoteFact& each : votes)
-        each.answer = granted.contains(each.voter) ? Answer::granted : each.answer;
+        each.answer = granted.contains(each.voter)  ? Answer::granted
+                      : denied.contains(each.voter) ? Answer::denied
+                                                    : each.answer;
 }
 
 void readTimer(const raft::Host& host, const raft::Timing& timing, raft::Time time, ServerFact& fact) {
