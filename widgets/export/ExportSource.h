@@ -86,6 +86,8 @@ public:
     [[nodiscard]] const ExportedSteps& ownCaptions() const { return ownCaptions_; }
     /// Whether the story is proposed beside the captions.
     [[nodiscard]] bool mixesStory() const { return settings_.followsTicks && scenario_.story.besideCaptions; }
+    /// False if only an author's captions are shown.
+    [[nodiscard]] bool tellsOwnStory() const { return mixesStory() || ownCaptions_.empty(); }
     [[nodiscard]] std::optional<bool> tickAt(const raft::Moment& moment) const;
     /// From now on, pictures of these moments have the steps' texts, and show what they are about.
     void setSteps(ExportedSteps steps);
@@ -150,9 +152,7 @@ private:
     void removeUntickedCaptions();
     void takeView();
     void goOnToOutcome();
-    /// False if only an author's captions are shown.
-    [[nodiscard]] bool tellsOwnStory() const { return mixesStory() || ownCaptions_.empty(); }
-    /// The same, and false for an export that has no steps. A lecture has been laid out by its author, too.
+    /// Like `tellsOwnStory`, but false for an export without steps. A lecture has been laid out by its author, too.
     [[nodiscard]] bool showsStory() const {
         return settings_.endsOnOutcome && settings_.followsTicks && tellsOwnStory();
     }

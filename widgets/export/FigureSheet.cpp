@@ -218,12 +218,6 @@ static raft::Text noteOfShortCommands(const std::map<std::string, std::set<std::
     return {QT_TRANSLATE_NOOP("text", "Narrow entries show only the value of a command: %1."), {raft::listOf(named)}};
 }
 
-static raft::Text noteOfMistakes(const std::set<std::string>& mistakes) {
-    return mistakes.empty()
-               ? raft::Text()
-               : raft::Text(QT_TRANSLATE_NOOP("text", "This Raft has a mistake. %1."), {raft::listOf(mistakes, ". ")});
-}
-
 /// By index and term.
 using ExplainedEntries = std::map<std::pair<raft::Index, raft::Term>, raft::Text>;
 
@@ -259,6 +253,38 @@ static raft::Text noteOfConfigurations(const ExplainedEntries& explained) {
     }
     return note.next.size() < kMostExplained ? note : raft::Text();
 }
+
+namespace {
+
+/// Collects what the panels have no room for, and says it below the figure.
+class FigureNotes {
+public:
+    void addPanel(const scene::Sheet& panel, const raft::Cluster& cluster, const scene::ViewOptions& options,
+                  bool hasLegend) {
+        addShortCommands(panel, cluster, shortCommands_);
+        if (hasLegend)
+            addConfigurations(cluster, configurations_);
+        if (options.namesMistakes)
+            return;
+        for (const scene::DefectFact& defect : scene::defectsIn(cluster))
+            mistakes_.insert(scene::defectWords(defect, pictureWords()));
+    }
+
+    /// Some may be empty.
+    [[nodiscard]] std::vector<raft::Text> texts() const {
+        const raft::Text mistakes(QT_TRANSLATE_NOOP("text", "This Raft has a mistake. %1."),
+                                  {raft::listOf(mistakes_, ". ")});
+        return {mistakes_.empty() ? raft::Text() : mistakes, noteOfShortCommands(shortCommands_),
+                noteOfConfigurations(configurations_)};
+    }
+
+private:
+    std::map<std::string, std::set<std::string>> shortCommands_;
+    ExplainedEntries configurations_;
+    std::set<std::string> mistakes_;
+};
+
+} // namespace
 
 /// The captions of panels that stand side by side begin below the lowest of their pictures.
 static double usedHeightOf(ExportSource& source, std::span<const ExportedStep> steps, const scene::SheetLook& look) {
@@ -315,6 +341,8 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kLetters)}});
     scene::SheetLook look = layout.look;
+    // One note does for all panels of a story.
+    look.options.namesMistakes = !look.options.isOfStory;
     const std::size_t columns = arrangeLowest(look, source, settings, *moments);
 
     const bool isLettered = std::ranges::all_of(
@@ -322,9 +350,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     scene::Sketch sketch(look.theme, pictureMeasure());
     scene::LegendMarks marks;
     std::vector<scene::HitShape> places;
-    std::map<std::string, std::set<std::string>> shortCommands;
-    ExplainedEntries configurations;
-    std::set<std::string> mistakes;
+    FigureNotes notesBelow;
     raft::ClientFacts clients;
     scene::Point corner;
     double bottom = 0;
@@ -335,14 +361,9 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         if (i % columns == 0)
             height = usedHeightOf(source, std::span(*moments).subspan(i, std::min(columns, moments->size() - i)), look);
         const scene::Sheet panel = source.picture(each.moment, look, true);
-        if (settings.hasLegend) {
+        if (settings.hasLegend)
             addMarksOf(panel, source.maker().frame(), marks);
-            addConfigurations(source.timeline().present(), configurations);
-        }
-        for (const scene::DefectFact& defect :
-             look.options.isOfStory ? scene::defectsIn(source.timeline().present()) : std::vector<scene::DefectFact>())
-            mistakes.insert(scene::defectWords(defect, pictureWords()));
-        addShortCommands(panel, source.timeline().present(), shortCommands);
+        notesBelow.addPanel(panel, source.timeline().present(), look.options, settings.hasLegend);
         for (const scene::PlacedPicture& part : panel.parts)
             sketch.picture(part.picture, corner + scene::Point{part.place.x, part.place.y});
         const std::string text = (isLettered ? "" : std::string{'(', static_cast<char>('a' + i), ')', ' '}) + each.text;
@@ -361,8 +382,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         places.push_back(
             {scene::Rect{corner.x, corner.y, look.size.width, y + kPanelGap - corner.y}, 0, scene::captionId(i)});
     }
-    for (const raft::Text& note :
-         {noteOfMistakes(mistakes), noteOfShortCommands(shortCommands), noteOfConfigurations(configurations)})
+    for (const raft::Text& note : notesBelow.texts())
         bottom = drawNote(sketch, note, {kPanelGap, bottom, layout.look.size.width - 2 * kPanelGap, 0});
     const scene::Size size{layout.look.size.width, bottom};
     const scene::Picture all{size, look.theme.stage, {std::move(sketch).layer(scene::LayerKind::bodies, true)}, places};

@@ -3,6 +3,7 @@
 
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/Shortening.h"
 #include "raftcore/story/folding/StepTexts.h"
 #include "widgets/text/Catalogue.h"
@@ -118,7 +119,7 @@ private:
             return source_.tickAt(listed.moment).value_or(listed.isProposed);
         });
         return first != story_.end() &&
-               (first->text.source == raft::story::kCrashes || first->text.source == raft::story::kSeveralCrash) &&
+               (raft::story::tellsStop(first->text) || raft::story::tellsSeveralStops(first->text)) &&
                std::ranges::count(first->servers, step.servers.front()) > 0;
     }
 

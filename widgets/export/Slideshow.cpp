@@ -107,8 +107,8 @@ raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, TitleSlid
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kMostSlides)}});
     // A run that came with captions keeps its slides.
-    const bool isUntitled = source.heading().empty() && (source.mixesStory() || source.ownCaptions().empty()) &&
-                            scenario.description.empty() && scenario.author.empty();
+    const bool isUntitled =
+        source.heading().empty() && source.tellsOwnStory() && scenario.description.empty() && scenario.author.empty();
     if (title == TitleSlide::always || (title == TitleSlide::ifGiven && !isUntitled))
         addTitle(source.title(), {{raft::literalText(scenario.description), raft::literalText(scenario.author)}}, {},
                  {});

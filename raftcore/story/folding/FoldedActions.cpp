@@ -17,6 +17,7 @@ using Kind = StoryKind;
 
 constexpr const char* kAnswersAreDropped = QT_TRANSLATE_NOOP("text", "The answers from %1 to %2 are dropped.");
 constexpr const char* kAreShutDown = QT_TRANSLATE_NOOP("text", "%1 are shut down.");
+constexpr const char* kSeveralGoDown = QT_TRANSLATE_NOOP("text", "%1 go down.");
 constexpr const char* kOneLacks = QT_TRANSLATE_NOOP("text", "The log of %1 lacks %2.");
 constexpr const char* kAreDropped = QT_TRANSLATE_NOOP("text", "The messages from %1 to %2 are dropped.");
 
@@ -366,6 +367,24 @@ void nameShutdowns(Steps& steps) {
             step.text.source = kGoesDown;
     }
 }
+
+void nameStopsNeutrally(Steps& steps) {
+    ServerId leader = 0;
+    bool isFirstStop = true;
+    for (StoryStep& step : steps) {
+        if (step.kind == Kind::leader)
+            leader = step.servers.front();
+        if (!tellsStop(step.text) && !tellsSeveralStops(step.text))
+            continue;
+        const bool hitsLeaderFirst = std::exchange(isFirstStop, false) && std::ranges::contains(step.servers, leader);
+        if (!hitsLeaderFirst && !says(step.text, kStillOpen))
+            step.text.source = tellsStop(step.text) ? kGoesDown : kSeveralGoDown;
+    }
+}
+
+bool tellsStop(const Text& text) { return text.source == kCrashes || text.source == kGoesDown; }
+
+bool tellsSeveralStops(const Text& text) { return text.source == kSeveralCrash || text.source == kSeveralGoDown; }
 
 void nameEarlyTimeouts(Steps& steps) {
     // Whether a leader steps down before the next one is elected.

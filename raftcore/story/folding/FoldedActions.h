@@ -19,6 +19,12 @@ Steps withTimeoutsAsOne(const Steps& steps, const Cluster& names);
 void keepFewBlockades(Steps& steps);
 /// A server that has handed over its leadership, and is stopped by the next action, has not had an accident.
 void nameShutdowns(Steps& steps);
+/// The same button serves for a crash and for maintenance. So a server only "goes down", unless it is the leader and
+/// the first to stop, or leaves a command open.
+void nameStopsNeutrally(Steps& steps);
+/// Whether one server crashes or goes down, or several do. A shutdown is no such fault.
+bool tellsStop(const Text& text);
+bool tellsSeveralStops(const Text& text);
 /// Where a restarted server applies commands again, a step before its crash shows that it had applied them. The picture
 /// of a commit is too early for that, and that of the crash too late.
 void showWhatCrashForgets(Steps& steps);

@@ -13,6 +13,8 @@ namespace {
 using Kind = StoryKind;
 
 constexpr const char* kVotersAfterJoint = QT_TRANSLATE_NOOP("text", "After a joint configuration, %1 are the voters.");
+constexpr const char* kLearnerHasCaughtUp = QT_TRANSLATE_NOOP("text", "%1 has caught up as a learner.");
+constexpr const char* kLearnersHaveCaughtUp = QT_TRANSLATE_NOOP("text", "%1 have caught up as learners.");
 
 /// The sentence of a step that says who joins as a learner; empty if it has none.
 Text learnersIn(const StoryStep& step) {
@@ -37,8 +39,12 @@ bool isRoutinePhase(const StoryStep& step) {
 StepRun undisturbedChange(StepRun steps, const IsPinned& isPinned) {
     bool hasLearners = !learnersIn(steps.front()).empty();
     bool isJoint = false;
-    for (std::size_t i = 1; i < steps.size() && !isPinned(steps[i - 1].event); ++i) {
+    for (std::size_t i = 1; i < steps.size(); ++i) {
         const StoryStep& step = steps[i];
+        // A request that adds learners keeps its own step.
+        const bool isOwnStep = steps[i - 1].event == steps[0].event && (hasLearners || !learnersIn(step).empty());
+        if (isPinned(steps[i - 1].event) && !isOwnStep)
+            break;
         if (step.text.source == kChangeCommitted)
             return isJoint ? steps.first(i + 1) : StepRun();
         // Learners catch up before the joint phase. A catch-up with more to say is a repair.
@@ -51,15 +57,20 @@ StepRun undisturbedChange(StepRun steps, const IsPinned& isPinned) {
     return {};
 }
 
+/// The request of a change that adds learners, whose picture shows them with empty logs. It has the kind of a client's
+/// request, and so gives its picture up as easily. Nothing for other changes.
+std::optional<StoryStep> arrivalOfLearners(StepRun run) {
+    const auto later = std::ranges::find_if(run, [&run](const StoryStep& each) { return each.event > run[0].event; });
+    const StepRun request(run.begin(), later);
+    return learnersIn(request.back()).empty() ? std::nullopt : std::optional(joined(request, Kind::command));
+}
+
 StoryStep changeAsOne(StepRun run) {
     const StoryStep& commit = run.back();
     StoryStep all{commit.event, commit.time, Kind::action, firstSentenceOf(run.front().text), run.front().servers};
-    for (const StoryStep& step : run) {
-        if (const Text learners = learnersIn(step); !learners.empty())
-            addSentences(all.text,
-                         {learners.source == kFirstLearner ? QT_TRANSLATE_NOOP("text", "%1 catches up as a learner.")
-                                                           : QT_TRANSLATE_NOOP("text", "%1 catch up as learners."),
-                          learners.arguments});
+    if (const auto arrival = arrivalOfLearners(run)) {
+        const Text learners = learnersIn(*arrival);
+        all.text = {learners.source == kFirstLearner ? kLearnerHasCaughtUp : kLearnersHaveCaughtUp, learners.arguments};
     }
     addSentences(all.text, {kVotersAfterJoint, commit.text.arguments});
     // The request has just said who is to leave.
@@ -87,6 +98,8 @@ Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned) {
     for (std::size_t i = 0; i < steps.size();) {
         const StepRun change =
             std::ranges::contains(changes, i) ? undisturbedChange(StepRun(steps).subspan(i), isPinned) : StepRun();
+        if (const auto arrival = change.empty() ? std::nullopt : arrivalOfLearners(change))
+            result.push_back(*arrival);
         result.push_back(change.empty() ? steps[i] : changeAsOne(change));
         i += std::max<std::size_t>(1, change.size());
     }
@@ -95,10 +108,8 @@ Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned) {
 
 bool tellsWholeChange(const StoryStep& step) { return says(step.text, kVotersAfterJoint); }
 
-Text beginningOfChange(const StoryStep& step) {
-    Text text = step.text;
-    text.next.erase(std::ranges::find(text.next, std::string_view(kVotersAfterJoint), &Text::source), text.next.end());
-    return text;
+bool followsItsRequest(const StoryStep& step) {
+    return step.text.source == kLearnerHasCaughtUp || step.text.source == kLearnersHaveCaughtUp;
 }
 
 void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
@@ -113,7 +124,9 @@ void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
             std::exchange(end, nullptr)->kind = Kind::detail;
         end = step.text.source == kBeginsJoint ? nullptr : end;
     }
-    const auto beginsJoint = [](const StoryStep& each) { return each.text.source == kBeginsJoint; };
+    const auto beginsJoint = [](const StoryStep& each) {
+        return each.text.source == kBeginsJoint || tellsWholeChange(each);
+    };
     if (std::count_if(steps.begin(), steps.end(), beginsJoint) > 1)
         std::erase_if(steps, [&isPinned](const StoryStep& each) {
             return each.text.source == kEndsJoint && each.kind == Kind::detail && !isPinned(each.event);

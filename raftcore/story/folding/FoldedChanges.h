@@ -9,12 +9,13 @@
 namespace raft::story {
 
 /// One click starts up to five steps, which would push the author's other actions out of a figure or a video. So a
-/// joint change that nothing disturbs becomes one step, unless the story is about it.
+/// joint change that nothing disturbs becomes one step, unless the story is about it. If it adds learners, its request
+/// stays a step of its own.
 Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned);
-/// Whether this is such a step. Its first sentence is the request, and its moment that of the commit.
+/// Whether this is such a step. Its moment is that of the commit, and its first sentence holds from the joint phase on.
 bool tellsWholeChange(const StoryStep& step);
-/// The sentences of such a step that hold while its change is under way.
-Text beginningOfChange(const StoryStep& step);
+/// Whether it is such a step, and the step before it has told the request.
+bool followsItsRequest(const StoryStep& step);
 /// The end of a joint phase is a detail, unless somebody acts or is elected during the change. Then it matters
 /// whose votes count. A story with several changes leaves that detail out.
 void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned);

@@ -52,21 +52,30 @@ static bool hasTimeoutByHand(StepRun steps) {
            (steps[first - 1].text.source == kTimerRunsOut || steps[first - 1].text.source == kTimersAligned);
 }
 
+/// The position of the first read that is stale, or is made in a partition. The number of steps if there is none.
+static std::size_t firstTellingRead(const Steps& steps) {
+    bool isSplit = false;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        isSplit = tellsPartition(steps[i].text) || (isSplit && steps[i].text.source != kHeals);
+        const bool isStale = i + 1 < steps.size() && steps[i + 1].kind == StoryKind::violation;
+        if (tellsAnswerToRead(steps[i]) && (isSplit || isStale))
+            return i;
+    }
+    return steps.size();
+}
+
 Steps withoutAttempts(const Steps& steps) {
     Steps result;
     bool isWonLater = false;
-    const auto isStaleRead = [](const StoryStep& a, const StoryStep& b) {
-        return a.kind == StoryKind::read && b.kind == StoryKind::violation;
-    };
-    const auto staleRead = static_cast<std::size_t>(std::ranges::adjacent_find(steps, isStaleRead) - steps.begin());
+    const std::size_t read = firstTellingRead(steps);
     for (std::size_t i = steps.size(); i-- > 0;) {
         const StoryStep& step = steps[i];
         // A transfer that has had to wait would otherwise look like an election that deposes the leader.
         const bool hasWaited = step.text.source == kTakesOverLate ||
                                (step.text.source == kTakesOver && i > 0 && steps[i - 1].kind == StoryKind::caughtUp);
-        // After a stale read, the election that the returning server loses is only the way back to normal.
+        // After such a read, the election that the returning server loses is only the way back to normal.
         const bool isAttempt = (step.kind == StoryKind::election && !hasWaited) ||
-                               (step.kind == StoryKind::noWinner && (!isRefusedForItsLog(step) || i > staleRead));
+                               (step.kind == StoryKind::noWinner && (!isRefusedForItsLog(step) || i > read));
         const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == StoryKind::action;
         const bool failsByHand = step.kind == StoryKind::noWinner && hasTimeoutByHand(StepRun(steps).first(i));
         if (!isAttempt || !isWonLater || isByHand || failsByHand)
@@ -178,6 +187,17 @@ static bool isOfSameAttempt(const Text& stepDown, const StoryStep& refusal) {
            lack->arguments.back() == stepDown.arguments[1];
 }
 
+/// Says that the candidate who has deposed a leader is refused in a later term. The picture shows that term.
+static void addLaterAttempt(StoryStep& refusal, const StoryStep& stepDown) {
+    const auto lack = std::ranges::find(refusal.text.next, std::string_view(kLacks), &Text::source);
+    if (lack == refusal.text.next.end() || lack->arguments.size() < 3 || !tellsWhoDeposes(stepDown.text) ||
+        lack->arguments.front() != stepDown.text.arguments.back() || isOfSameAttempt(stepDown.text, refusal))
+        return;
+    Text text(kAsksAgain, {lack->arguments.front(), lack->arguments.back()});
+    addSentences(text, refusal.text);
+    refusal.text = std::move(text);
+}
+
 Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubject) {
     Steps result;
     for (const StoryStep& step : steps) {
@@ -202,6 +222,8 @@ Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubje
                               result[first - 1].text.source != kLosesQuorum &&
                               (result[first - 1].text.arguments.size() < 2 || result[first - 1].event == step.event ||
                                std::none_of(after(result[first - 1].event), after(step.event - 1), isAttempt));
+        if (first > 0 && !givesWay && isRefusedForItsLog(step) && !says(step.text, kHearsNoLeader))
+            addLaterAttempt(result[first], result[first - 1]);
         first -= givesWay ? 1 : 0;
         if (!isSubject && first > 1 && result[first - 1].kind == StoryKind::election &&
             result[first - 2].event == result[first - 1].event &&

@@ -9,6 +9,8 @@
 
 namespace raft::story {
 
+inline constexpr const char* kAsksAgain = QT_TRANSLATE_NOOP("text", "%1 tries again, in term %2.");
+
 /// True if a story has few elections, and nothing else happens.
 bool isAboutElections(const Steps& steps);
 /// Leaves out the attempts that led to a leader. Those stay that somebody has caused, or that fail because of a log.

@@ -604,6 +604,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
         showWhatCrashForgets(steps);
     rewordCatchUpsAfterLoss(steps);
     nameShutdowns(steps);
+    nameStopsNeutrally(steps);
     if (end.timing().electionTimers == TimerMode::automatic)
         nameEarlyTimeouts(steps);
     return withTimeoutsAsOne(withArrivalsInCommits(steps, isPinned), end);
@@ -620,8 +621,8 @@ static bool isConclusion(const StoryStep& step) {
 Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     const auto isOf = [](Kind kind) { return [kind](const StoryStep& each) { return each.kind == kind; }; };
     // After a step with other news, it would only distract.
-    constexpr std::array kQuietEnds{Kind::standing, Kind::caughtUp, Kind::read};
-    if (steps.empty() || std::ranges::count(kQuietEnds, steps.back().kind) == 0 || knownLeader(end) == 0 ||
+    constexpr std::array kEndsWithoutNews{Kind::standing, Kind::caughtUp, Kind::read};
+    if (steps.empty() || std::ranges::count(kEndsWithoutNews, steps.back().kind) == 0 || knownLeader(end) == 0 ||
         !isPredictable(end))
         return {};
     // It would seem to be about the command that a follower has just got.

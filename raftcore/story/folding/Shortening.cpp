@@ -3,6 +3,7 @@
 
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/FoldedChanges.h"
 #include "raftcore/story/folding/StepRuns.h"
 #include "raftcore/story/folding/StepTexts.h"
@@ -118,10 +119,11 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
     std::optional<std::size_t> lastOutcome;
     bool awaitsOutcome = false;
     bool hasCrash = false;
+    bool hasFault = false;
     std::vector<IndexedEntry> stuck;
     for (const StoryStep& step : steps) {
         // After a crash, an election is no beginning, even if the first one has been left out.
-        hasCrash = hasCrash || step.text.source == kCrashes || step.text.source == kSeveralCrash;
+        hasCrash = hasCrash || tellsStop(step.text) || tellsSeveralStops(step.text);
         int own = lastOutcome || hasCrash       ? importanceOf(step)
                   : step.kind == Kind::election ? kBeginsScene
                   : step.kind == Kind::leader   ? kSetsScene
@@ -137,6 +139,10 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
                                                                     step.commands.end()) != stuck.end())
             own = std::max(own, importanceOf(Kind::lost));
         awaitsOutcome = step.kind == Kind::action || (awaitsOutcome && !step.isOutcome());
+        // What a client gets during a fault is why the author has asked.
+        if (hasFault && tellsAnswerToRead(step))
+            own = std::max(own, importanceOf(Kind::lost));
+        hasFault = hasFault || step.kind == Kind::action;
         lastOutcome = step.isOutcome() ? std::optional(all.size()) : lastOutcome;
         all.push_back(kept.contains(step.event) ? kIsKept : own);
     }
@@ -192,6 +198,8 @@ static std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
             causes[i].insert(elected);
         if (const auto action = actionDuring(steps, i))
             causes[*action].insert(i);
+        if (i > 0 && followsItsRequest(step))
+            causes[i].insert(i - 1);
         // Majorities are counted among those voters from then on.
         if (lastChange && step.kind != Kind::standing)
             causes[i].insert(*lastChange);
@@ -267,7 +275,7 @@ void shorten(std::vector<StoryStep>& steps, std::size_t most, const std::set<Eve
 /// Whether this is the first step, and the only one that shows the cluster at work before a crash.
 static bool showsLeaderFirst(const Steps& steps, std::size_t position) {
     return position == 0 && steps.size() > 1 && steps[0].kind == Kind::committed && !steps[0].servers.empty() &&
-           steps[1].text.source == kCrashes && steps[1].servers.front() == steps[0].servers.front();
+           tellsStop(steps[1].text) && steps[1].servers.front() == steps[0].servers.front();
 }
 
 /// Beside the picture of a whole network, a commit would not show that it was made in spite of a fault.
@@ -311,13 +319,12 @@ static bool canSparePicture(const Steps& shown, const std::vector<Steps>& named,
            (named[i].empty() && named[i + 1].empty() && !shortestTextOf(shown[i]).empty());
 }
 
-/// Gives one step's picture to a step that crowds another text, if that shortens the longest text. Returns whether it
-/// has.
-static bool relieveLongestText(Steps& shown, const Steps& all, const std::set<EventIndex>& kept) {
+/// Gives one step's picture to a step that crowds another text. Empty if no exchange shortens the longest text.
+static Steps withShorterLongestText(const Steps& shown, const Steps& all, const std::set<EventIndex>& kept) {
     constexpr std::size_t kCrowded = 5;
     const std::size_t before = longestTextOf(shown, all);
     if (before < kCrowded)
-        return false;
+        return {};
     const std::vector<Steps> named = namedBefore(shown, all);
     const std::vector<int> importances = importancesOf(shown, kept);
     Steps best;
@@ -337,9 +344,7 @@ static bool relieveLongestText(Steps& shown, const Steps& all, const std::set<Ev
                 std::tie(best, least) = std::pair(std::move(tried), cost);
         }
     }
-    if (!best.empty())
-        shown = best;
-    return !best.empty();
+    return best;
 }
 
 void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {
@@ -371,8 +376,8 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
         taken.erase(taken.begin() + static_cast<std::ptrdiff_t>(next));
         steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(next));
     }
-    while (relieveLongestText(steps, all, kept)) {
-    }
+    for (Steps better; !(better = withShorterLongestText(steps, all, kept)).empty();)
+        steps = better;
 }
 
 } // namespace raft

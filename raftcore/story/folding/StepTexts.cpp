@@ -7,6 +7,7 @@
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/FoldedChanges.h"
+#include "raftcore/story/folding/FoldedElections.h"
 
 #include <algorithm>
 
@@ -22,6 +23,12 @@ constexpr const char* kWaitsInShort =
 } // namespace
 
 bool isRefusedForItsLog(const StoryStep& step) { return step.kind == Kind::noWinner && !step.commands.empty(); }
+
+bool tellsAnswerToRead(const StoryStep& step) {
+    const bool isUnlogged = step.commands.size() == 1 && step.commands.front().index == 0;
+    return isUnlogged && step.commands.front().entry.command()->kind == CommandKind::get &&
+           (step.kind == Kind::read || step.text.source == kSent);
+}
 
 bool isVictory(const Text& text) {
     return text.source == kWinsWithVote || text.source == kWinsWithVotes || text.source == kTimesOutWithVote ||
@@ -81,7 +88,7 @@ Text briefTextOf(const StoryStep& step) {
     Text text = step.text;
     std::erase_if(text.next, [](const Text& each) { return tellsInheritance(each) || each.source == kFallsShort; });
     // That several can crash at once, or that a half is enough, is rather the point than an aside.
-    const bool isMajorityThePoint = text.source == kSeveralCrash || text.source == kSplitsInHalves;
+    const bool isMajorityThePoint = tellsSeveralStops(text) || text.source == kSplitsInHalves;
     std::erase_if(text.next,
                   [isMajorityThePoint, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
                       return ((tellsMajorityKept(each) || each.source == kCanStillElect) && !isMajorityThePoint) ||
@@ -117,7 +124,8 @@ static Text withoutTimeout(const StoryStep& step) {
             each.source = kWinsAfterFailure;
         else if (each.source == kTimesOutAndDeposes)
             each.source = kHearsOfTermFrom;
-        if (each.source != kTimerRunsOut && each.source != kTimerRunsOutEarly && each.source != kHearsNoLeader)
+        if (each.source != kTimerRunsOut && each.source != kTimerRunsOutEarly && each.source != kHearsNoLeader &&
+            each.source != kAsksAgain)
             addSentences(text, std::move(each));
     }
     return text;
@@ -138,7 +146,7 @@ StoryStep forVideo(StoryStep step) {
 
 Text sendingOf(const StoryStep& step) {
     if (tellsWholeChange(step))
-        return beginningOfChange(step);
+        return firstSentenceOf(step.text);
     if (step.kind == Kind::read && !step.text.next.empty() && step.text.next.front().source == kReadThroughLog)
         return {kAsksThroughLog, step.text.arguments};
     const bool isCopied = !step.text.next.empty() && step.text.next.front().source == kCopiesOnlyTo;
@@ -186,8 +194,8 @@ static Text shortRefusalOf(const StoryStep& step) {
 
 /// The fewest words for a step in which a change is committed.
 static Text shortChangeOf(const StoryStep& step) {
-    // A video shows that beginning earlier, and takes it off this text.
-    Text text = tellsWholeChange(step) ? beginningOfChange(step) : firstSentenceOf(step.text);
+    // A video shows the first sentence earlier, and takes it off this text.
+    Text text = firstSentenceOf(step.text);
     if (tellsWholeChange(step))
         addSentences(text, QT_TRANSLATE_NOOP("text", "The change is committed."));
     // Later steps count on a new number of votes.
@@ -224,6 +232,9 @@ Text shortestTextOf(const StoryStep& step) {
         return briefTextOf(step);
     if (step.kind == Kind::stepsDown && text.source == kHearsOfTerm)
         return {kStepsDown, text.arguments};
+    const bool addsLearners = says(step.text, kFirstLearner) || says(step.text, kFirstLearners);
+    if ((step.kind == Kind::read && tellsAnswerToRead(step)) || (step.kind == Kind::command && addsLearners))
+        return text;
     if (tellsSendingAndCommit(step))
         return commitOf(step);
     if (step.kind == Kind::committed && text.source == kSent)
@@ -358,7 +369,7 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     const bool isNotLeader = says(step.text, kRedirects) || says(step.text, kRefusesWithoutLeader);
     if (isRefusal && isNotLeader && !isAlone && step.text.source == kSent)
         return {QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses %2."), step.text.arguments};
-    if (isRefusal || step.text.source == kChangeCommitted || (isAlone && step.text.source == kSeveralCrash))
+    if (isRefusal || step.text.source == kChangeCommitted || (isAlone && tellsSeveralStops(step.text)))
         return briefTextOf(step);
     if (isAlone && tellsSendingAndCommit(step))
         return firstSentenceOf(step.text);

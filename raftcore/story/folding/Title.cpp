@@ -265,8 +265,8 @@ static std::vector<std::string> wordsWithOutcome(const std::vector<Action>& acti
 }
 
 /// The point of a run comes last, and alone if many kinds of actions would bury it.
-static std::vector<std::string> wordsWithPoint(std::vector<Action> actions, const std::vector<StoryStep>& steps,
-                                               const std::string& point) {
+static std::vector<std::string> wordsEndingOnPoint(std::vector<Action> actions, const std::vector<StoryStep>& steps,
+                                                   const std::string& point) {
     constexpr std::size_t kMostBefore = 2;
     // A forced timeout is only how the author has brought it about.
     std::erase_if(actions, isOf<action::Timeout>);
@@ -296,7 +296,7 @@ Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
     if (point.empty())
         point = notableElection(steps, actions);
     const std::vector<std::string> words =
-        point.empty() ? wordsWithOutcome(done, steps) : wordsWithPoint(done, steps, point);
+        point.empty() ? wordsWithOutcome(done, steps) : wordsEndingOnPoint(done, steps, point);
     if (words.empty())
         return {};
     //: Before a list such as "a partition and 2 crashes"

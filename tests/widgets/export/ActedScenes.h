@@ -2,6 +2,7 @@
 #pragma once
 
 #include "tests/widgets/export/StepsOfExports.h"
+#include "widgets/export/Slideshow.h"
 
 namespace raftarium {
 
@@ -23,6 +24,14 @@ protected:
     void expectEverywhere(const std::string& words) {
         for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
             EXPECT_TRUE(has(told, words)) << raft::listOf(told, "\n");
+    }
+    Texts wordsOfSlides() {
+        Slideshow show(settings_, {1920, 1080});
+        EXPECT_TRUE(show.add(run_, TitleSlide::never, always));
+        Texts written;
+        for (std::size_t i = 0; i < show.slides().size(); ++i)
+            written.append_range(wordsOn(show.still(i).sheet));
+        return written;
     }
     void actDeafLeader() {
         act(R"({"at": 300, "do": "block", "message": "AppendEntriesReply", "to": 3}, )" + write(400, "x=1"), 70);

@@ -132,7 +132,7 @@ TEST_F(ActedScenes, ABlockadeIsAStepEvenIfItHasNoEffectYet) {
 
 TEST_F(ActedScenes, AMessageThatArrivesAfterAllIsNotCrossedOut) {
     actRestartedVoter();
-    EXPECT_EQ(std::ranges::count(arrowsOfStep("S2 crashes"), true, &scene::FigureArrow::isLost), 0);
+    EXPECT_EQ(std::ranges::count(arrowsOfStep("S2 goes down"), true, &scene::FigureArrow::isLost), 0);
 }
 
 TEST_F(ActedScenes, AVoteThatSurvivesACrashIsTold) {
@@ -344,7 +344,7 @@ TEST_F(ActedScenes, EntriesAreNotSeenToGoToAStoppedServerAgainAndAgain) {
             R"(, {"at": 600, "do": "stop", "server": 2})",
         110, 4);
     const scene::VideoScript video = gif();
-    const raft::EventIndex crash = stepWith("S2 crashes").moment.events;
+    const raft::EventIndex crash = stepWith("S2 goes down").moment.events;
     for (std::size_t frame = 0; frame < video.frames.size(); ++frame) {
         if (video.frames[frame].events >= crash)
             EXPECT_EQ(std::ranges::count(factsOf(video, frame).messages, 4U, &scene::MessageFact::to), 0) << frame;
@@ -382,7 +382,7 @@ TEST_F(ActedScenes, TheCrashOfACandidateSaysWhatItEnds) {
     act(R"({"at": 300, "do": "stop", "server": 3}, {"at": 310, "do": "timeout", "server": 1},
            {"at": 313, "do": "stop", "server": 1})",
         80, 5);
-    EXPECT_TRUE(has(texts(), "S1 crashes. It was a candidate")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "S1 goes down. It was a candidate")) << raft::listOf(texts(), "\n");
 }
 
 TEST_F(ActedScenes, ALateCopyIsDrawnAloneAndSeenToArrive) {

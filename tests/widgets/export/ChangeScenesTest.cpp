@@ -31,33 +31,35 @@ protected:
     }
 };
 
-TEST_F(ChangeScenes, AChangeThatOnlyPreparesTheSceneIsOneStep) {
+TEST_F(ChangeScenes, AChangeThatOnlyPreparesTheSceneShowsItsLearnerAndItsEnd) {
     actGrowthAndCrashes();
-    EXPECT_EQ(stepWith("add S4").text,
-              "An operator asks to add S4. S4 catches up as a learner. After a joint configuration, S1, S2, S3 and S4 "
-              "are the voters. A majority is now 3 of 4, not 2 of 3.");
-    EXPECT_EQ(history().stateAfter(stepWith("add S4").moment.events).committed().lastIndex(), 4U);
+    EXPECT_EQ(history().stateAfter(stepWith("add S4").moment.events).server(4).persistent.log.lastIndex(), 0U);
+    const ExportedStep end = stepWith("After a joint");
+    EXPECT_EQ(end.text, "S4 has caught up as a learner. After a joint configuration, S1, S2, S3 and S4 are the voters. "
+                        "A majority is now 3 of 4, not 2 of 3.");
+    EXPECT_EQ(history().stateAfter(end.moment.events).committed().lastIndex(), 4U);
     EXPECT_FALSE(has(texts(), "begins a joint configuration")) << raft::listOf(texts(), "\n");
 }
 
 TEST_F(ChangeScenes, TheActionsAfterAChangeGetTheirOwnPanels) {
     actGrowthAndCrashes();
     const Texts panels = texts(StepsFor::figure);
-    for (const char* words : {"An operator asks to add S4.", "S1 crashes.", "A client sends x=2", "S2 crashes."})
+    for (const char* words : {"An operator asks to add S4.", "S1 goes down.", "A client sends x=2", "S2 goes down."})
         EXPECT_TRUE(std::ranges::any_of(panels, [words](const std::string& each) { return each.starts_with(words); }))
             << raft::listOf(panels, "\n");
 }
 
-TEST_F(ChangeScenes, AVideoTellsOfTheRequestWhileTheChangeIsUnderWay) {
+TEST_F(ChangeScenes, DuringTheJointPhaseAVideoSaysThatTheLearnerHasCaughtUp) {
     actGrowthAndCrashes();
     const auto isJoint = [](const raft::Cluster& cluster) { return !cluster.server(3).configuration.outgoing.empty(); };
-    EXPECT_EQ(textsWhile(isJoint), std::set<std::string>{"An operator asks to add S4. S4 catches up as a learner."});
+    EXPECT_EQ(textsWhile(isJoint), std::set<std::string>{"S4 has caught up as a learner."});
 }
 
 TEST_F(ChangeScenes, ARunAboutChangesTellsThePhasesOfTheFirst) {
     act(write(300, "x=1") + ", " + add(400, 4) + ", " + add(800, 5), 220, 3, kJoint);
     EXPECT_TRUE(has(texts(), "(old voters: S1, S2 and S3; new voters: S1, S2, S3 and S4)"));
-    EXPECT_TRUE(stepWith("add S5").text.contains("After a joint configuration")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(stepWith("S5 has caught up").text.contains("After a joint configuration"))
+        << raft::listOf(texts(), "\n");
 }
 
 TEST_F(ChangeScenes, AChangeKeepsItsPhasesIfSomebodyActsDuringIt) {
@@ -66,11 +68,21 @@ TEST_F(ChangeScenes, AChangeKeepsItsPhasesIfSomebodyActsDuringIt) {
 }
 
 TEST_F(ChangeScenes, AChangeKeepsItsPhasesIfTheAuthorHasTickedOne) {
-    actGrowthAndCrashes();
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "removeServer", "server": 1}, )" + stop(700, 2), 90, 3, kJoint);
+    ASSERT_FALSE(has(texts(), "begins a joint configuration"));
     raft::StoryChoice choice;
     choice.setTick(source_->timeline(), source_->moment(history().actions()[1].event + 1), true);
     open(raft::withStory(run_, choice));
-    EXPECT_TRUE(has(texts(), "S4 first gets the log as a learner")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "begins a joint configuration")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ChangeScenes, UntickingTheArrivalOfALearnerAddsNoSteps) {
+    actGrowthAndCrashes();
+    const std::size_t before = texts().size();
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), stepWith("add S4").moment, false);
+    open(raft::withStory(run_, choice));
+    EXPECT_EQ(texts().size(), before - 1) << raft::listOf(texts(), "\n");
 }
 
 TEST_F(ChangeScenes, AnEntryNamesTheVoterThatComesOrGoes) {
@@ -84,7 +96,7 @@ TEST_F(ChangeScenes, AnEntryNamesTheVoterThatComesOrGoes) {
 
 TEST_F(ChangeScenes, LearnersThatCrashTogetherAreBothSaidToBeLearners) {
     actDemotionsAndCrashes();
-    expectEverywhere("S1 and S5 crash. They are only learners, so no majority needs them.");
+    expectEverywhere("S1 and S5 go down. They are only learners, so no majority needs them.");
 }
 
 TEST_F(ChangeScenes, ShortEntriesLeaveTheirRoomToALongCommand) {
@@ -135,8 +147,8 @@ TEST_F(ChangeScenes, AVideoThatIsShortOfTimeSaysTheRequestOnce) {
     settings_.videoContent = VideoContent::story;
     actGrowthAndCrashes();
     const Texts told = textsOfGif();
-    EXPECT_TRUE(has(told, "S4 catches up as a learner. The change is committed.")) << raft::listOf(told, "\n");
-    EXPECT_FALSE(has(told, "learner. An operator asks")) << raft::listOf(told, "\n");
+    const auto tellsRequest = [](const std::string& each) { return each.contains("An operator asks to add S4"); };
+    EXPECT_EQ(std::ranges::count_if(told, tellsRequest), 1) << raft::listOf(told, "\n");
 }
 
 } // namespace raftarium

@@ -151,7 +151,7 @@ TEST_F(ElectionScenes, ACandidateIsNamedBeforeItsCrash) {
 TEST_F(ElectionScenes, ARequestThatWillDeposeTheLeaderIsNotShownOrToldAsHarmless) {
     actCrashOfSuccessor();
     EXPECT_FALSE(has(texts(), "still reaches a majority"));
-    const std::vector<scene::FigureArrow> arrows = arrowsOfStep("S1 crashes");
+    const std::vector<scene::FigureArrow> arrows = arrowsOfStep("S1 goes down");
     EXPECT_FALSE(arrows.empty());
     EXPECT_TRUE(std::ranges::none_of(arrows, &scene::FigureArrow::isLost));
 }
@@ -422,7 +422,7 @@ TEST_F(ElectionScenes, AMajorityThatIsBackAtOnceIsNotMissedForAWhile) {
            {"event": 49, "time": 597340, "do": "stop", "server": 2}, {"event": 50, "time": 597340, "do": "restart", "server": 1},
            {"event": 51, "time": 597340, "do": "submit", "server": "leader", "command": "set y 2"})",
         81);
-    EXPECT_TRUE(has(texts(StepsFor::figure), "S2 crashes. S1 restarts."))
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S2 goes down. S1 restarts."))
         << raft::listOf(texts(StepsFor::figure), "\n");
 }
 

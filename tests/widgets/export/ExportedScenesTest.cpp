@@ -52,7 +52,7 @@ TEST_F(StepsOfExports, AFigureKeepsTheVoteThatAStaleLogDoesNotGet) {
             {"at": 110, "do": "submit", "server": 3, "command": "set x 1"}, {"at": 200, "do": "stop", "server": 3},
             {"at": 210, "do": "restart", "server": 1}, {"at": 220, "do": "timeout", "server": 1}], "ends": {"main": 80}})")
              .value());
-    for (const char* words : {"S3 crashes", "gets no vote", "S2 times out, and wins"})
+    for (const char* words : {"S3 goes down", "gets no vote", "S2 times out, and wins"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << raft::listOf(texts(StepsFor::figure), "\n");
 }
 
@@ -155,7 +155,7 @@ TEST_F(StepsOfExports, AFigureNamesTheActionsThatItHasNoPanelFor) {
             {"at": 500, "do": "restart", "server": 1}], "ends": {"main": 120}})")
              .value());
     EXPECT_LE(texts(StepsFor::figure).size(), 8U) << "for seven actions";
-    for (const char* words : {"S2 crashes", "S2 restarts", "S1 crashes", "y=2", "S1 restarts"})
+    for (const char* words : {"S2 goes down", "S2 restarts", "S1 goes down", "y=2", "S1 restarts"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << raft::listOf(texts(StepsFor::figure), "\n");
 }
 
@@ -204,7 +204,7 @@ TEST_F(StepsOfExports, TheLastMessageOfACrashedLeaderIsNeitherAStepNorDrawnAsLos
              .value());
 
     EXPECT_FALSE(has(texts(), "its own term is higher"));
-    EXPECT_EQ(std::ranges::count(arrowsOfStep("S3 crashes"), true, &scene::FigureArrow::isLost), 0);
+    EXPECT_EQ(std::ranges::count(arrowsOfStep("S3 goes down"), true, &scene::FigureArrow::isLost), 0);
     const auto isDenial = [](const scene::FigureArrow& each) { return each.message.message->isDenial(); };
     EXPECT_EQ(std::ranges::count_if(arrowsOfStep("gets no vote from S1 and S2"), isDenial), 2);
 }
@@ -235,7 +235,7 @@ TEST_F(StepsOfExports, APanelOfSeveralActionsSaysNothingThatIsOver) {
         EXPECT_FALSE(has({text}, "still reaches a majority") && has({text}, "S1 is paused")) << text;
         EXPECT_FALSE(has({text}, "They lack") && has({text}, "have caught up")) << text;
     }
-    EXPECT_TRUE(has(texts(StepsFor::figure), "S4 and S5 crash"));
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S4 and S5 go down"));
 }
 
 TEST_F(StepsOfExports, SlidesOfWideEntriesAreInRowsWithTheSidesTogether) {
@@ -339,7 +339,7 @@ TEST_F(StepsOfExports, ALostDiskHasItsOwnStepAndUnmakesNoElection) {
             {"do": "restart", "server": 2}, {"do": "restart", "server": 1}, {"do": "timeout", "server": 1}]})")
              .value());
     source_->go(source_->moment(200));
-    EXPECT_LT(stepWith("loses all").moment.events, stepWith("S3 crashes").moment.events);
+    EXPECT_LT(stepWith("loses all").moment.events, stepWith("S3 goes down").moment.events);
     std::string story;
     for (const raft::StoryStep& step : raft::storyOf(source_->timeline(), raft::kMainBranch, 0, 200))
         story += step.text.english() + "\n";

@@ -118,8 +118,8 @@ TEST_F(GestureScenes, TheCrashesOfALearnerAndOfAVoterAreTwoSteps) {
     act(R"({"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"},
            {"at": 600, "do": "stop", "server": 4}, {"at": 735, "do": "stop", "server": 1})",
         130, 4, R"({"jointConsensus": true})");
-    EXPECT_TRUE(has(texts(), "S4 crashes. It is only a learner")) << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(has(texts(), "S1 crashes."));
+    EXPECT_TRUE(has(texts(), "S4 goes down. It is only a learner")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "S1 goes down."));
 }
 
 TEST_F(GestureScenes, AnArrowBetweenNeighboursKeepsItsSymbol) {

@@ -73,7 +73,7 @@ TEST_F(LongerScenes, AShortVideoKeepsEveryCommandOfItsAuthor) {
 TEST_F(LongerScenes, TheRoutineOfJointConsensusGivesWayToOtherActions) {
     actServerThatRejoins();
     EXPECT_FALSE(has(texts(), "appends the new")) << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(has(texts(), "An operator asks to add S1. S1 catches up as a learner."));
+    EXPECT_TRUE(has(texts(), "S1 has caught up as a learner. After a joint configuration"));
 }
 
 TEST_F(LongerScenes, ElectionsAreNotCountedIfEarlierOnesHaveFailedUncounted) {
@@ -160,7 +160,7 @@ TEST_F(LongerScenes, ARemovedServerNeitherCountsNorChangesTheEnd) {
            {"at": 1167.47, "do": "restart", "server": 1},
            {"at": 1326, "do": "submit", "server": "leader", "command": "set owner bo"})",
         141, 4);
-    EXPECT_TRUE(has({stepWith("S1 and S2 crash").text}, "S4 is removed, and does not count."));
+    EXPECT_TRUE(has({stepWith("S1 and S2 go down").text}, "S4 is removed, and does not count."));
     EXPECT_TRUE(has({texts().back()}, "owner=bo to S3, and it is committed.")) << texts().back();
     static_cast<void>(
         source_->picture(stepWith("cannot win").moment, source_->look({960, 540}, {scene::Part::stage}), true));
@@ -358,7 +358,7 @@ TEST_F(LongerScenes, APanelTellsAsPastThatAMajorityWasMissing) {
            {"event": 44, "time": 521466, "do": "stop", "server": 3},
            {"at": 540, "do": "restart", "server": 1}, {"do": "timeout", "server": 1})",
         69, 3);
-    EXPECT_TRUE(has(texts(StepsFor::figure), "S3 crashes. For a while, nobody can be elected. S1 restarts."));
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S3 goes down. For a while, nobody can be elected. S1 restarts."));
 }
 
 TEST_F(LongerScenes, AShutdownAfterAHandoverIsNowhereACrash) {

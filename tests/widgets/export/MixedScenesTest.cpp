@@ -112,7 +112,7 @@ TEST_F(MixedScenes, AShortVideoKeepsWhyACandidateIsRefused) {
            {"at": 353.086, "do": "stop", "server": 1}, {"at": 688.304, "do": "healAll"}, )" +
             write(960, "get seat"),
         173, 5);
-    EXPECT_TRUE(has(texts(), "S1 crashes. Now no side has a majority"));
+    EXPECT_TRUE(has(texts(), "S1 goes down. Now no side has a majority"));
     EXPECT_TRUE(has(textsOfGif(), "lacks seat=14C")) << raft::listOf(textsOfGif(), "\n");
 }
 

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/widgets/export/ActedScenes.h"
-#include "widgets/export/Slideshow.h"
 
-// Scenes whose servers have names of their own, or a mistake.
+// Scenes whose servers have names of their own.
 
 namespace raftarium {
 
@@ -33,14 +32,6 @@ protected:
                  write(235, "x=1") + R"(, {"time": 373011, "event": 32, "do": "cut", "from": 1, "to": 3},
                  {"do": "submit", "server": "leader", "command": "set x 2"})",
                  70);
-    }
-    Texts wordsOfSlides() {
-        Slideshow show(settings_, {1920, 1080});
-        EXPECT_TRUE(show.add(run_, TitleSlide::never, always));
-        Texts written;
-        for (std::size_t i = 0; i < show.slides().size(); ++i)
-            written.append_range(wordsOn(show.still(i).sheet));
-        return written;
     }
 };
 
@@ -74,27 +65,6 @@ TEST_F(NamedScenes, ASlideExplainsTheRingOfAConfiguration) {
     act(write(300, "x=1") + R"(, {"at": 400, "do": "removeServer", "server": 1})", 70, 3,
         R"({"jointConsensus": true})");
     EXPECT_GT(std::ranges::count(wordsOfSlides(), "change of members"), 0);
-}
-
-TEST_F(NamedScenes, AVoteIsSeenBeforeItIsForgottenAndThatIsTold) {
-    act(R"({"do": "setDefects", "defects": ["forgetVote"]}, {"do": "stop", "server": 3}, {"do": "timeout", "server": 1},
-           {"at": 20, "do": "partition", "groups": [[1]]}, {"at": 100, "do": "stop", "server": 2},
-           {"do": "restart", "server": 2}, {"do": "restart", "server": 3}, {"do": "timeout", "server": 3})",
-        25);
-    expectEverywhere("remembers no vote of term 1");
-    const Texts words = wordsOfFigure();
-    EXPECT_GT(std::ranges::count(words, "voted for S1"), 1);
-    EXPECT_FALSE(has(words, "× ")) << "one note does for all panels";
-    EXPECT_TRUE(has(words, "This Raft has a mistake. Every server: A crash makes it forget its vote."));
-}
-
-TEST_F(NamedScenes, AMistakeThatStallsIsToldWhereItDoesHarm) {
-    act(R"({"do": "setDefects", "defects": ["commitWaitsForAll"]}, )" + write(250, "x=1") +
-            R"(, {"at": 350, "do": "stop", "server": 5}, )" + write(360, "x=2"),
-        100, 5);
-    const ExportedStep mistake = stepWith("makes its mistake");
-    EXPECT_TRUE(mistake.text.ends_with("While one server is down, nothing is committed.")) << mistake.text;
-    EXPECT_GT(mistake.moment.events, history().actions().back().event + 1);
 }
 
 TEST_F(NamedScenes, EachServerWhoseRefusalIsDrawnIsLabelledSo) {

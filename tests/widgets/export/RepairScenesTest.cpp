@@ -85,7 +85,7 @@ TEST_F(RepairScenes, AFullDiskIsNamedAsTheReasonForAStall) {
     act(R"({"at": 420, "do": "disk", "server": 1, "state": "full"}, {"at": 500, "do": "stop", "server": 2}, )" +
             write(560, "x=1"),
         60);
-    for (const char* step : {"S2 crashes", "A client sends"})
+    for (const char* step : {"S2 goes down", "A client sends"})
         EXPECT_TRUE(has({stepWith(step).text}, "S1 runs, but its disk is full.")) << stepWith(step).text;
 }
 

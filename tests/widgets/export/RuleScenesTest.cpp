@@ -88,7 +88,7 @@ TEST_F(RuleScenes, ALearnerIsNamedWhenItCrashesAndWhenItReturnsAsAVoter) {
            {"at": 600, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "learners": [], "method": "joint"},
            {"at": 900, "do": "restart", "server": 4})",
         150, 3, R"({"jointConsensus": true})");
-    expectEverywhere("S4 crashes. It is only a learner");
+    expectEverywhere("S4 goes down. It is only a learner");
     EXPECT_TRUE(has(texts(), "S4 restarts. It is a voter by now")) << raft::listOf(texts(), "\n");
 }
 

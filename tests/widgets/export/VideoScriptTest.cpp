@@ -8,6 +8,7 @@
 #include "widgets/export/VideoPlanning.h"
 #include "widgets/shipped/Shipped.h"
 
+#include <QRegularExpression>
 #include <gtest/gtest.h>
 
 #include <QRegularExpression>
@@ -251,7 +252,7 @@ TEST_F(VideoScriptTest, RandomRunsNameEveryActionAndSayNothingFalse) {
             const std::string name = "S" + std::to_string(record.server);
             const std::string words = (record.marks & raft::mark::kLeader) != 0 ? "wins term"
                                       : !placed                                 ? ""
-                                      : placed->action.is<Stop>()               ? "crash"
+                                      : placed->action.is<Stop>()               ? "go(es)? down|crash"
                                       : placed->action.is<Restart>()            ? "restart"
                                       : placed->action.is<Partition>()          ? "cuts off"
                                       : placed->action.is<HealAll>()            ? "network heals"
@@ -260,7 +261,8 @@ TEST_F(VideoScriptTest, RandomRunsNameEveryActionAndSayNothingFalse) {
             // Steps that follow each other at once are told together.
             const auto next = told.upper_bound(event);
             const auto saysIt = [&](const auto& each) {
-                return each.second.find(words) != std::string::npos &&
+                return QString::fromStdString(each.second)
+                           .contains(QRegularExpression(QString::fromStdString(words))) &&
                        (placed || each.second.find(name + " wins") != std::string::npos ||
                         each.second.find(name + " times out, and wins") != std::string::npos);
             };

@@ -605,8 +605,7 @@ StageFacts factsOf(const Frame& frame) {
     readCommitted(cluster, facts);
     facts.lost = lostFacts(frame);
     readBlocked(cluster.network(), facts);
-    // The texts of a story name them, and its figure has one note for all panels.
-    if (!frame.isFigure() || !frame.options.isOfStory)
+    if (frame.options.namesMistakes)
         facts.defects = defectsIn(cluster);
     readJoint(frame, facts);
     if (frame.options.lesson.reveals)

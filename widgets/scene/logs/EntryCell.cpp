@@ -124,6 +124,23 @@ static bool writeInTwoLines(Sketch& sketch, const Rect& cell, std::string_view w
     return true;
 }
 
+/// The same, with a small term in a field before the two lines.
+static bool writeTermAndTwoLines(Sketch& sketch, const Rect& cell, const std::string& term, std::string_view words,
+                                 Font font, Color ink) {
+    // For so short a key, a large term is worth more.
+    if (!term.empty() && words.find('=') <= 2)
+        return false;
+    const Font bold{font.size, Weight::bold};
+    const double field = term.empty() ? 0 : sketch.measure().width(term, bold) + kFieldGap;
+    if (!writeInTwoLines(sketch, {cell.x + field, cell.y, cell.width - field, cell.height}, words, font, ink))
+        return false;
+    if (!term.empty()) {
+        sketch.centeredText({cell.x + field / 2 + 1, cell.center().y}, term, bold, ink);
+        sketch.box(around({cell.x + field, cell.center().y}, 1, cell.height - 4), 0, faded(ink, 0.45));
+    }
+    return true;
+}
+
 /// Writes a term and the words that go with it.
 static void writeCell(Sketch& sketch, const Rect& cell, raft::Term number, std::string_view words, CellFonts fonts,
                       Color ink) {
@@ -135,8 +152,8 @@ static void writeCell(Sketch& sketch, const Rect& cell, raft::Term number, std::
     const bool isBeside = !term.empty() && cell.height < fonts.twoLines();
     const double room = cell.width - kCellPadding - (isBeside ? digits + kFieldGap : 0);
     const std::string shown = fittingWords(words, room, fonts.commandFont(), measure);
-    if (term.empty() && fonts.command > 0 && shown != words &&
-        writeInTwoLines(sketch, cell, words, fonts.commandFont(), ink))
+    if (fonts.command > 0 && shown != words &&
+        writeTermAndTwoLines(sketch, cell, term, words, fonts.commandFont(), ink))
         return;
     Point termAt = cell.center();
     Point wordsAt = cell.center();

@@ -45,16 +45,17 @@ void countColumns(LogGeometry& geometry, const ShownLogs& logs, const Frame& fra
 
 class ColumnFitter {
 public:
-    ColumnFitter(LogGeometry& geometry, const ShownLogs& logs, const StageRoom& kept, const TextMeasure& measure)
+    ColumnFitter(LogGeometry& geometry, const ShownLogs& logs, const ViewOptions& options, const TextMeasure& measure)
         : geometry_(geometry)
-        , kept_(kept)
+        , kept_(options.room)
+        , isOfStory_(options.isOfStory)
         , fonts_(fontsFor(geometry))
         , small_(std::min(fonts_.term, geometry.texts.leastName)) {
         constexpr raft::Index kMeasured = 24;
         const double height = geometry.cell.height;
         const double text = geometry.texts.least;
         geometry.fonts = fonts_;
-        raft::Term highest = kept.term;
+        raft::Term highest = kept_.term;
         double widest = widestCell(logs.longest(), kMeasured, geometry, measure);
         for (const raft::ServerState* server : logs.servers) {
             highest = std::max(highest, server->persistent.log.lastTerm());
@@ -62,13 +63,16 @@ public:
         }
         // A command that stands beside the term needs the term's field, too.
         besideCommand_ = height < fonts_.twoLines() ? cellWidth(highest, ".", height, fonts_, measure) : 0.7 * text;
-        if (kept.command > 0)
-            widest = std::max(widest, kept.command * fonts_.command + besideCommand_);
+        if (kept_.command > 0)
+            widest = std::max(widest, kept_.command * fonts_.command + besideCommand_);
         digits_ = measure.width(std::to_string(highest), {small_, Weight::bold});
         least_ = digits_ + 9 * geometry.texts.unit;
         usual_ = std::max({least_, height * 1.3, 34 * geometry.texts.unit});
-        commands_ =
-            height < text ? least_ : std::max(least_, std::min(widest, 10 * text) + kWidestGap * geometry.texts.unit);
+        // In sizes of the text. Nobody can point at an entry of an export to see the rest of its command.
+        const double longest = isOfStory_ ? 24 : 10;
+        commands_ = height < text
+                        ? least_
+                        : std::max(least_, std::min(widest, longest * text) + kWidestGap * geometry.texts.unit);
         block_ = measure.width("1–" + std::to_string(geometry.columns), {text, Weight::semiBold}) + text + 6;
     }
 
@@ -82,7 +86,7 @@ public:
         return {columns * least_ + after, std::max(foreseen, columns * wide()) + after};
     }
 
-    void fit(raft::Index leastFolded, raft::Index back, raft::Index focus, bool isOfStory) {
+    void fit(raft::Index leastFolded, raft::Index back, raft::Index focus) {
         const raft::Index keptColumns = kept_.entries - std::min(kept_.entries, leastFolded);
         const double steady = room(leastFolded > 0) / static_cast<double>(std::max<raft::Index>(1, keptColumns));
         if (kept_.servers > 0 && geometry_.columns <= kept_.entries && steady >= least_) {
@@ -91,7 +95,7 @@ public:
             if (steady < commands_)
                 geometry_.fonts.command = std::max(std::min(fonts_.command, geometry_.texts.least),
                                                    std::floor(fonts_.command * steady / commands_));
-            if (isOfStory && leastFolded == 0 && kept_.entries > 0 && kept_.commands.size() == kept_.entries &&
+            if (isOfStory_ && leastFolded == 0 && kept_.entries > 0 && kept_.commands.size() == kept_.entries &&
                 wantedStep(kept_.command) > steady)
                 fitEachColumn();
             return;
@@ -193,6 +197,7 @@ private:
 
     LogGeometry& geometry_;
     const StageRoom& kept_;
+    bool isOfStory_;
     /// The largest fonts, and the smallest for a term.
     CellFonts fonts_;
     double small_;
@@ -236,7 +241,7 @@ LogWidths logWidths(LogGeometry geometry, const ShownLogs& logs, const Frame& fr
     countColumns(geometry, logs, frame);
     const StageRoom& kept = frame.options.room;
     const raft::Index folded = kept.servers > 0 && frame.options.presentation ? kept.fillers : foldedForClass(frame);
-    return ColumnFitter(geometry, logs, kept, measure).widths(folded);
+    return ColumnFitter(geometry, logs, frame.options, measure).widths(folded);
 }
 
 void fitColumns(LogGeometry& geometry, const ShownLogs& logs, const Frame& frame, const TextMeasure& measure) {
@@ -250,8 +255,7 @@ void fitColumns(LogGeometry& geometry, const ShownLogs& logs, const Frame& frame
     if (const auto open = openMessage(frame); open && open->comparison)
         geometry.columns = std::clamp<raft::Index>(open->comparison->index + open->entries.size(), geometry.columns,
                                                    geometry.columns + kFarthest);
-    ColumnFitter(geometry, logs, frame.options.room, measure)
-        .fit(leastFolded, frame.columnsBack, indexInFocus(frame), frame.options.isOfStory);
+    ColumnFitter(geometry, logs, frame.options, measure).fit(leastFolded, frame.columnsBack, indexInFocus(frame));
 }
 
 } // namespace scene

@@ -215,8 +215,8 @@ Picture legendOf(const LegendMarks& marks, const Canvas& canvas) {
                      canvas.theme.ink, 15, 12);
         next.x += width + kBetweenItems;
     }
-    const std::string note =
-        canvas.words.say(QT_TRANSLATE_NOOP("text", "Colours, and the numbers at servers and in entries, are terms."));
+    const std::string note = canvas.words.say(
+        QT_TRANSLATE_NOOP("text", "Colours are terms, and so is a bold number at a server or in an entry."));
     const double bottom =
         sketch.lines({kEdge, next.y + kLine}, wrapped(canvas.measure, note, font, canvas.size.width - 2 * kEdge, 4),
                      font, canvas.theme.ink, 17, 15);

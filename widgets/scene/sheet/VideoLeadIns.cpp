@@ -3,6 +3,8 @@
 
 #include "raftcore/history/TimelineCursor.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Standing.h"
+#include "raftcore/values/Typesetting.h"
 #include "widgets/scene/sheet/VideoElections.h"
 
 #include <algorithm>
@@ -11,7 +13,7 @@
 
 namespace scene {
 
-/// How many events before a step are searched for a repair.
+/// How many events before a step are searched for a repair or an election.
 static constexpr raft::EventIndex kFarthest = 100;
 
 std::optional<raft::EventIndex> firstMarked(const raft::BranchHistory& history, raft::EventIndex from,
@@ -52,6 +54,11 @@ static void addCatchingUp(const raft::Timeline& timeline, raft::EventIndex from,
     }
 }
 
+static bool makesMistake(const raft::Cluster& cluster, raft::ServerId server, raft::Defect defect) {
+    const raft::Host* host = cluster.findHost(server);
+    return host && host->server.defects().has(defect);
+}
+
 /// A red cross under the text of an election would be taken for a denied vote, so a repair is announced.
 static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raft::EventIndex last, const Words& words,
                       LeadIns& texts) {
@@ -62,6 +69,9 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
     std::optional<raft::EventIndex> match;
     for (raft::EventIndex i = std::max(from, last - std::min(last, kFarthest)); i < last; ++i) {
         const raft::Event event = cursor.event(timeline.branch(), i);
+        // Such a leader sends the same again, and so repairs nothing.
+        if (event.message && makesMistake(cursor.cluster(), event.message->message->from, raft::Defect::neverStepBack))
+            continue;
         if (!match && refusing.contains(event.record.server) && event.reason(raft::Reason::entriesAppended))
             match = i;
         if (!event.message ||
@@ -187,11 +197,52 @@ static LeadIns textsOfRounds(const raft::BranchHistory& history, const std::map<
     return texts;
 }
 
-/// A client's first command or, if there is none, an operator's request.
-static std::optional<raft::EventIndex> requestBetween(const raft::BranchHistory& history, raft::EventIndex from,
+/// The elections from `from` on, before `end`, of candidates that reach the others but cannot win. A video passes over
+/// them, and the terms that they raise would change without a cause.
+static raft::Text textOfVainAttempts(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex end) {
+    raft::ServerSet candidates;
+    for (auto each = history.previous(end, {raft::mark::kElection});
+         each && *each >= std::max(from, end - std::min(end, kFarthest));
+         each = history.previous(*each, {raft::mark::kElection})) {
+        const raft::ServerId id = history.record(*each).server;
+        if (const raft::Cluster then = history.stateAfter(*each + 1);
+            then.findHost(id) && raft::story::reachesMajority(then, id, raft::MessageKind::requestVote))
+            candidates.insert(id);
+    }
+    if (candidates.empty())
+        return {};
+    return raft::story::counted(candidates.size(), QT_TRANSLATE_NOOP("text", "An attempt by %1 has failed."),
+                                QT_TRANSLATE_NOOP("text", "Attempts by %1 have failed."),
+                                {raft::story::serverNames(candidates, history.stateAfter(end))});
+}
+
+/// The event in which the leader begins a joint configuration.
+static std::optional<raft::EventIndex> jointBetween(const raft::Timeline& timeline, raft::EventIndex from,
+                                                    raft::EventIndex end) {
+    raft::TimelineCursor cursor(timeline);
+    const auto leadsJointAfter = [&](raft::EventIndex events) {
+        cursor.seek(timeline.branch(), events);
+        const raft::Host* leader = cursor.cluster().findHost(cursor.cluster().leader());
+        return leader && !leader->server.state().configuration.outgoing.empty();
+    };
+    const raft::EventIndex first = std::max(from, end - std::min(end, kFarthest));
+    if (leadsJointAfter(first))
+        return std::nullopt;
+    for (raft::EventIndex event = first; event < end; ++event) {
+        if (leadsJointAfter(event + 1))
+            return event;
+    }
+    return std::nullopt;
+}
+
+/// A client's first command. If there is none, the beginning of a joint configuration, or an operator's request.
+static std::optional<raft::EventIndex> requestBetween(const raft::Timeline& timeline, raft::EventIndex from,
                                                       raft::EventIndex end) {
+    const raft::BranchHistory& history = timeline.history();
     if (const auto command = firstMarked(history, from, end, raft::mark::kClient))
         return command;
+    if (const auto joint = jointBetween(timeline, from, end))
+        return joint;
     const auto action = history.previous(end, {raft::mark::kAction});
     return action >= from ? action : std::nullopt;
 }
@@ -217,18 +268,21 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     const bool deposes = (outcome.marks & raft::mark::kStepDown) != 0 || !step.parts.stepDown.empty();
     // The text before may have told of the candidacy.
     const bool isTold = from > 0 && (history.record(from - 1).marks & raft::mark::kElection) != 0;
-    const auto command = step.parts.sending.empty() ? std::nullopt : requestBetween(history, from, last);
+    const auto command = step.parts.sending.empty() ? std::nullopt : requestBetween(timeline, from, last);
     const bool tellsRounds = !command && !isTold && (endsElection || (deposes && !hasCandidateAfter(history, from)));
     std::map<raft::Term, Round> rounds = tellsRounds ? roundsIn(history, from, last) : std::map<raft::Term, Round>();
     // A later election can begin before the last answer of this one arrives.
     if (endsElection && outcome.kind == raft::EventKind::deliver && before.findHost(outcome.server))
         rounds.erase(rounds.upper_bound(termAskedFor(before.server(outcome.server))), rounds.end());
-    if (command)
+    if (command) {
         texts.push_back({*command + 1, step.parts.sending});
-    else if (!rounds.empty())
+    } else if (!rounds.empty()) {
         texts = textsOfRounds(history, rounds, from, deposes, words);
-    else
+        texts.front().text = raft::sideBySide(words.say(textOfVainAttempts(history, from, texts.front().events - 1)),
+                                              texts.front().text);
+    } else {
         addRepair(timeline, from, last, words, texts);
+    }
     if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});
         stepDown && *stepDown >= from && !step.parts.stepDown.empty() && (outcome.marks & raft::mark::kStepDown) == 0) {
         // What follows it is told by the rest of the step.

@@ -43,6 +43,22 @@ static bool isResentToStopped(const raft::EventRecord& record, const raft::Clust
            history.record(record.cause).kind == raft::EventKind::heartbeat;
 }
 
+/// Whether the event ends a message from a stopped server, or the answer to one. If that changes nothing, it would only
+/// hang in the picture while the next actions are read, and look as if it were about to matter.
+static bool isLeftByStopped(const raft::EventRecord& record, const raft::Cluster& cluster,
+                            const raft::BranchHistory& history) {
+    const auto isFromStopped = [&](const raft::EventRecord& each) {
+        if (each.kind != raft::EventKind::deliver || each.cause >= each.index)
+            return false;
+        const raft::EventRecord sending = history.record(each.cause);
+        const raft::Host* sender = cluster.findHost(sending.server);
+        // The votes for a stopped candidate are told.
+        return sender && sender->stopped && (sending.marks & raft::mark::kElection) == 0;
+    };
+    return isFromStopped(record) || (record.kind == raft::EventKind::lose && record.cause < record.index &&
+                                     isFromStopped(history.record(record.cause)));
+}
+
 /// The message that a cut or blocked link loses in this event; null for other events. `cluster` is as it is before.
 static const raft::Message* swallowedIn(const raft::EventRecord& record, const raft::Cluster& cluster) {
     if (record.kind != raft::EventKind::lose || record.cause >= record.index)
@@ -156,8 +172,9 @@ std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from,
         // Under a text that names the winner's voters, the votes that come too late would be taken for theirs.
         const bool isNeverNews = isOfSteps && (isVoteForLeader(record, cursor.cluster()) ||
                                                isResentToStopped(record, cursor.cluster(), timeline.history()));
+        const bool isLeftOver = isOfSteps && isLeftByStopped(record, cursor.cluster(), timeline.history());
         cursor.seek(timeline.branch(), event + 1);
-        finder.note(record, !isNeverNews && before != looks(), isNeverNews);
+        finder.note(record, !isNeverNews && before != looks(), isNeverNews || isLeftOver);
     }
     return std::move(finder).found();
 }

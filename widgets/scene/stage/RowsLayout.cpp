@@ -237,7 +237,9 @@ double indentOf(double room, const LogGeometry& logs, const Frame& frame) {
     if (!frame.options.isOfStory || !frame.options.presentation || kept.servers == 0)
         return 0;
     const double letters = std::max(logs.texts.least, kLargestLetters * logs.cell.height);
-    const double cell = std::max(kWidestCell * logs.cell.height, (kept.command + 2) * letters);
+    // In a low cell, the term stands beside the command.
+    const double beside = logs.cell.height < CellFonts{logs.texts.leastName, letters}.twoLines() ? 4 : 2;
+    const double cell = std::max(kWidestCell * logs.cell.height, (kept.command + beside) * letters);
     return std::max(0.0, std::floor((room - static_cast<double>(kept.entries) * cell) / 2));
 }
 
