@@ -30508,10 +30508,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>getrennte Verbindung</translation>
     </message>
     <message>
-        <source>Colours, and the numbers at servers and in entries, are terms.</source>
-        <translation>Farben und die Zahlen an Servern und in Einträgen sind Terms.</translation>
-    </message>
-    <message>
         <source>old %1, new %2</source>
         <extracomment>A candidate&apos;s votes from the voters before and after a change of the cluster, as in &quot;1/3&quot;</extracomment>
         <translation>alt %1, neu %2</translation>
@@ -30856,10 +30852,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>An operator asks to replace the voter %2 with %1.</source>
         <translation>%1 soll %2 als Wähler ersetzen.</translation>
-    </message>
-    <message>
-        <source>Entry %1 is confirmed by %2 of %3 old voters, and %4 of %5 new.</source>
-        <translation>Eintrag %1 ist von %2 der %3 alten und %4 der %5 neuen Wähler bestätigt.</translation>
     </message>
     <message>
         <source>%1 gets no vote from %2, because the log of %1 is less up to date.</source>
@@ -31967,14 +31959,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Wenn Bitten um Stimmen verloren gehen</translation>
     </message>
     <message>
-        <source>Nobody has won yet, and %1 asks for votes in term %2.</source>
-        <translation>Noch hat niemand gewonnen, und %1 bittet in Term %2 um Stimmen.</translation>
-    </message>
-    <message>
-        <source>Nobody has won yet, and %1 compete in term %2.</source>
-        <translation>Noch hat niemand gewonnen, und %1 konkurrieren in Term %2.</translation>
-    </message>
-    <message>
         <source>%1 has a newer log and refuses its vote, but a majority is enough.</source>
         <translation>%1 hat ein neueres Log und verweigert seine Stimme, aber eine Mehrheit genügt.</translation>
     </message>
@@ -32383,14 +32367,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Schreiben ruht</translation>
     </message>
     <message>
-        <source>%2 sends %1 what it lacks.</source>
-        <translation>%2 schickt %1, was dort fehlt.</translation>
-    </message>
-    <message>
-        <source>%2 sends %1 what they lack.</source>
-        <translation>%2 schickt %1, was ihnen fehlt.</translation>
-    </message>
-    <message>
         <source>So %1 stays short of the %2 votes that it needs.</source>
         <translation>Also fehlt es %1 an den nötigen %2 Stimmen.</translation>
     </message>
@@ -32413,10 +32389,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>over after %1 ms</source>
         <translation>vorbei nach %1 ms</translation>
-    </message>
-    <message>
-        <source>begins now</source>
-        <translation>beginnt jetzt</translation>
     </message>
     <message>
         <source>%1 ms so far</source>
@@ -32469,14 +32441,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>After a joint configuration, %1 are the voters.</source>
         <translation>Nach einer gemeinsamen Konfiguration sind %1 die Wähler.</translation>
-    </message>
-    <message>
-        <source>%1 catches up as a learner.</source>
-        <translation>%1 holt als Learner auf.</translation>
-    </message>
-    <message>
-        <source>%1 catch up as learners.</source>
-        <translation>%1 holen als Learner auf.</translation>
     </message>
     <message>
         <source>%1 lacks %2, and so cannot win term %3.</source>
@@ -32541,6 +32505,70 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 now has the leader&apos;s log: it got %2.</source>
         <translation>%1 hat jetzt das Log des Leaders: Er hat %2 bekommen.</translation>
+    </message>
+    <message>
+        <source>Such a read goes through the log, so it needs the leader.</source>
+        <translation>Ein solches Lesen geht über das Log und braucht daher den Leader.</translation>
+    </message>
+    <message>
+        <source>%1 go down.</source>
+        <translation>%1 fallen aus.</translation>
+    </message>
+    <message>
+        <source>%1 has caught up as a learner.</source>
+        <translation>%1 hat als Learner aufgeholt.</translation>
+    </message>
+    <message>
+        <source>%1 have caught up as learners.</source>
+        <translation>%1 haben als Learner aufgeholt.</translation>
+    </message>
+    <message>
+        <source>%1 have voted for it.</source>
+        <translation>%1 haben für ihn gestimmt.</translation>
+    </message>
+    <message>
+        <source>%1 tries again, in term %2.</source>
+        <translation>%1 versucht es erneut, in Term %2.</translation>
+    </message>
+    <message>
+        <source>has just begun</source>
+        <translation>hat gerade begonnen</translation>
+    </message>
+    <message>
+        <source>Colours are terms, and so is a bold number at a server or in an entry.</source>
+        <translation>Farben sind Terms, ebenso eine fette Zahl an einem Server oder in einem Eintrag.</translation>
+    </message>
+    <message>
+        <source>%2 finds out what %1 lacks, and sends it.</source>
+        <translation>%2 findet heraus, was bei %1 fehlt, und schickt es.</translation>
+    </message>
+    <message>
+        <source>%2 finds out what %1 lack, and sends it.</source>
+        <translation>%2 findet heraus, was bei %1 fehlt, und schickt es ihnen.</translation>
+    </message>
+    <message>
+        <source>In a later round, %1 asks for votes in term %2.</source>
+        <translation>In einer späteren Runde bittet %1 in Term %2 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>In a later round, %1 compete in term %2.</source>
+        <translation>In einer späteren Runde konkurrieren %1 in Term %2.</translation>
+    </message>
+    <message>
+        <source>An attempt by %1 has failed.</source>
+        <translation>Ein Versuch von %1 ist gescheitert.</translation>
+    </message>
+    <message>
+        <source>Attempts by %1 have failed.</source>
+        <translation>Versuche von %1 sind gescheitert.</translation>
+    </message>
+    <message>
+        <source>%3 has the higher term %2, and rejects a message from %1.</source>
+        <translation>%3 lehnt eine Nachricht von %1 ab, weil er im höheren Term %2 ist.</translation>
+    </message>
+    <message>
+        <source>So far, %2 of %3 old voters and %4 of %5 new ones have confirmed entry %1.</source>
+        <translation>Bisher haben %2 der %3 alten und %4 der %5 neuen Wähler Eintrag %1 bestätigt.</translation>
     </message>
 </context>
 </TS>

@@ -30476,10 +30476,6 @@ Click to go to the event that wrote it.</source>
         <translation>断开的链路</translation>
     </message>
     <message>
-        <source>Colours, and the numbers at servers and in entries, are terms.</source>
-        <translation>颜色以及服务器旁和条目中的数字都表示任期。</translation>
-    </message>
-    <message>
         <source>old %1, new %2</source>
         <extracomment>A candidate&apos;s votes from the voters before and after a change of the cluster, as in &quot;1/3&quot;</extracomment>
         <translation>旧 %1，新 %2</translation>
@@ -30824,10 +30820,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>An operator asks to replace the voter %2 with %1.</source>
         <translation>%1 将取代 %2 成为投票成员。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is confirmed by %2 of %3 old voters, and %4 of %5 new.</source>
-        <translation>条目 %1 已获 %3 个旧投票成员中的 %2 个、%5 个新投票成员中的 %4 个确认。</translation>
     </message>
     <message>
         <source>%1 gets no vote from %2, because the log of %1 is less up to date.</source>
@@ -31935,14 +31927,6 @@ Click to go to the event that wrote it.</source>
         <translation>当投票请求丢失时</translation>
     </message>
     <message>
-        <source>Nobody has won yet, and %1 asks for votes in term %2.</source>
-        <translation>还没有人当选，%1 在任期 %2 请求投票。</translation>
-    </message>
-    <message>
-        <source>Nobody has won yet, and %1 compete in term %2.</source>
-        <translation>还没有人当选，%1 在任期 %2 竞选。</translation>
-    </message>
-    <message>
         <source>%1 has a newer log and refuses its vote, but a majority is enough.</source>
         <translation>%1 的日志更新，拒绝投票，但多数派已经足够。</translation>
     </message>
@@ -32351,14 +32335,6 @@ Click to go to the event that wrote it.</source>
         <translation>写入已暂停</translation>
     </message>
     <message>
-        <source>%2 sends %1 what it lacks.</source>
-        <translation>%2 把 %1 缺少的内容发给它。</translation>
-    </message>
-    <message>
-        <source>%2 sends %1 what they lack.</source>
-        <translation>%2 把 %1 缺少的内容发给它们。</translation>
-    </message>
-    <message>
         <source>So %1 stays short of the %2 votes that it needs.</source>
         <translation>因此 %1 凑不够所需的 %2 票。</translation>
     </message>
@@ -32381,10 +32357,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>over after %1 ms</source>
         <translation>%1 ms 后恢复</translation>
-    </message>
-    <message>
-        <source>begins now</source>
-        <translation>从现在开始</translation>
     </message>
     <message>
         <source>%1 ms so far</source>
@@ -32437,14 +32409,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>After a joint configuration, %1 are the voters.</source>
         <translation>经过联合配置，投票成员是 %1。</translation>
-    </message>
-    <message>
-        <source>%1 catches up as a learner.</source>
-        <translation>%1 作为学习者追上日志。</translation>
-    </message>
-    <message>
-        <source>%1 catch up as learners.</source>
-        <translation>%1 作为学习者追上日志。</translation>
     </message>
     <message>
         <source>%1 lacks %2, and so cannot win term %3.</source>
@@ -32509,6 +32473,70 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 now has the leader&apos;s log: it got %2.</source>
         <translation>%1 现在有了领导者的日志：它收到了 %2。</translation>
+    </message>
+    <message>
+        <source>Such a read goes through the log, so it needs the leader.</source>
+        <translation>这种读取要经过日志，所以需要领导者。</translation>
+    </message>
+    <message>
+        <source>%1 go down.</source>
+        <translation>%1 停机。</translation>
+    </message>
+    <message>
+        <source>%1 has caught up as a learner.</source>
+        <translation>%1 已作为学习者追上日志。</translation>
+    </message>
+    <message>
+        <source>%1 have caught up as learners.</source>
+        <translation>%1 已作为学习者追上日志。</translation>
+    </message>
+    <message>
+        <source>%1 have voted for it.</source>
+        <translation>%1 投了它的票。</translation>
+    </message>
+    <message>
+        <source>%1 tries again, in term %2.</source>
+        <translation>%1 在任期 %2 再次尝试。</translation>
+    </message>
+    <message>
+        <source>has just begun</source>
+        <translation>刚刚开始</translation>
+    </message>
+    <message>
+        <source>Colours are terms, and so is a bold number at a server or in an entry.</source>
+        <translation>颜色表示任期，服务器旁或条目中的粗体数字也是。</translation>
+    </message>
+    <message>
+        <source>%2 finds out what %1 lacks, and sends it.</source>
+        <translation>%2 查明 %1 缺少的内容，并发给它。</translation>
+    </message>
+    <message>
+        <source>%2 finds out what %1 lack, and sends it.</source>
+        <translation>%2 查明 %1 缺少的内容，并发给它们。</translation>
+    </message>
+    <message>
+        <source>In a later round, %1 asks for votes in term %2.</source>
+        <translation>在之后的一轮中，%1 在任期 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>In a later round, %1 compete in term %2.</source>
+        <translation>在之后的一轮中，%1 在任期 %2 竞选。</translation>
+    </message>
+    <message>
+        <source>An attempt by %1 has failed.</source>
+        <translation>%1 的一次尝试失败了。</translation>
+    </message>
+    <message>
+        <source>Attempts by %1 have failed.</source>
+        <translation>%1 的尝试都失败了。</translation>
+    </message>
+    <message>
+        <source>%3 has the higher term %2, and rejects a message from %1.</source>
+        <translation>%3 已处于更高的任期 %2，所以拒绝了 %1 的消息。</translation>
+    </message>
+    <message>
+        <source>So far, %2 of %3 old voters and %4 of %5 new ones have confirmed entry %1.</source>
+        <translation>到目前为止，条目 %1 已获 %3 个旧投票成员中的 %2 个、%5 个新投票成员中的 %4 个确认。</translation>
     </message>
 </context>
 </TS>

@@ -307,8 +307,8 @@ static double drawNote(scene::Sketch& sketch, const raft::Text& note, const scen
 }
 
 /// What the panel that was drawn last has to say about the clients, whose state was `before` in the one before it.
-static raft::ClientFacts clientNews(ExportSource& source, const raft::ClientFacts& before, const raft::ClientFacts& now,
-                                    const std::string& text, bool isLast) {
+static raft::ClientFacts clientNews(ExportSource& source, const scene::Sheet& panel, const raft::ClientFacts& before,
+                                    const raft::ClientFacts& now, const std::string& text, bool isLast) {
     raft::ClientFacts news = scene::newsSince(before, now);
     // The answer to a write that nobody has heard of would be taken for that of the request in the text.
     std::erase_if(news.requests, [&](const raft::SeenRequest& each) {
@@ -318,10 +318,14 @@ static raft::ClientFacts clientNews(ExportSource& source, const raft::ClientFact
                std::ranges::none_of(before.requests, isIt) &&
                !text.contains(pictureWords().say({"%1", {raft::story::commandNames({{0, {0, request.command}}})}}));
     });
-    // The picture has a box for a read or a refusal.
+    // The picture can have a box for a read or a refusal. It does not say that an answer is out of date.
+    const bool hasBox =
+        std::ranges::contains(textsOn(panel), scene::RequestBox::kId, [](const auto& each) { return each.first; });
     if (const raft::Request* boxed = scene::requestToShow(source.maker().frame());
-        boxed && boxed->status != raft::RequestStatus::waiting)
-        std::erase_if(news.requests, [boxed](const raft::SeenRequest& each) { return each.request.id == boxed->id; });
+        hasBox && boxed && boxed->status != raft::RequestStatus::waiting)
+        std::erase_if(news.requests, [boxed](const raft::SeenRequest& each) {
+            return each.request.id == boxed->id && !each.isOutOfDate;
+        });
     // An outage gets one note, with its length.
     if (now.outage && !now.outage->isOver)
         news.outage = isLast ? now.outage : std::nullopt;
@@ -373,7 +377,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
                                 font.size);
         const raft::ClientFacts now = source.clientFacts().value_or(raft::ClientFacts());
         const raft::ClientFacts news =
-            clientNews(source, std::exchange(clients, now), now, each.text, i + 1 == moments->size());
+            clientNews(source, panel, std::exchange(clients, now), now, each.text, i + 1 == moments->size());
         if (const auto notes = scene::clientNotes(news, source.timeline().present(), kMostNotes, pictureWords());
             !notes.empty())
             y = scene::drawClientList(sketch, notes,

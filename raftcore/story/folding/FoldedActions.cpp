@@ -369,15 +369,15 @@ void nameShutdowns(Steps& steps) {
 }
 
 void nameStopsNeutrally(Steps& steps) {
+    const auto isStop = [](const StoryStep& each) { return tellsStop(each.text) || tellsSeveralStops(each.text); };
+    const bool isOnlyStop = std::ranges::count_if(steps, isStop) == 1;
     ServerId leader = 0;
-    bool isFirstStop = true;
     for (StoryStep& step : steps) {
-        if (step.kind == Kind::leader)
-            leader = step.servers.front();
-        if (!tellsStop(step.text) && !tellsSeveralStops(step.text))
-            continue;
-        const bool hitsLeaderFirst = std::exchange(isFirstStop, false) && std::ranges::contains(step.servers, leader);
-        if (!hitsLeaderFirst && !says(step.text, kStillOpen))
+        // A leader that hands over is about to be stopped on purpose.
+        if (step.kind == Kind::leader || step.text.source == kTransfers)
+            leader = step.kind == Kind::leader ? step.servers.front() : 0;
+        const bool isCrash = (isOnlyStop && std::ranges::contains(step.servers, leader)) || says(step.text, kStillOpen);
+        if (isStop(step) && !isCrash)
             step.text.source = tellsStop(step.text) ? kGoesDown : kSeveralGoDown;
     }
 }

@@ -116,8 +116,9 @@ void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
     bool isDisturbed = true;
     StoryStep* end = nullptr;
     for (StoryStep& step : steps) {
-        isDisturbed =
-            step.text.source != kBeginsJoint && (isDisturbed || step.kind == Kind::action || step.kind == Kind::leader);
+        const bool isRefused = &step != &steps.back() && isChangeRefusal(std::next(&step)->text);
+        isDisturbed = step.text.source != kBeginsJoint &&
+                      (isDisturbed || (step.kind == Kind::action && !isRefused) || step.kind == Kind::leader);
         end = step.text.source == kEndsJoint ? &step : end;
         if (end && !isDisturbed && !says(end->text, kLeadsWithoutVote) &&
             (step.text.source == kChangeCommitted || &step == &steps.back()))

@@ -78,6 +78,9 @@ Steps withoutAttempts(const Steps& steps) {
                                (step.kind == StoryKind::noWinner && (!isRefusedForItsLog(step) || i > read));
         const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == StoryKind::action;
         const bool failsByHand = step.kind == StoryKind::noWinner && hasTimeoutByHand(StepRun(steps).first(i));
+        // It would read as if the chosen server refused the handover.
+        if (step.text.source == kOldLeaderRefused && i > 0 && steps[i - 1].text.source == kTakesOver)
+            continue;
         if (!isAttempt || !isWonLater || isByHand || failsByHand)
             result.push_back(step);
         else if (i > 0)
@@ -243,6 +246,29 @@ Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubje
         result.push_back(std::move(whole));
     }
     return result;
+}
+
+void placeFailedElections(Text& victory, bool areTold) {
+    const auto failed = std::find_if(victory.next.begin(), victory.next.end(), [](const Text& each) {
+        return each.source == kNoWinnerBefore || each.source == kSplitBefore || each.source == kNoWinnersBefore;
+    });
+    if (failed == victory.next.end() || !isVictory(victory))
+        return;
+    // One step tells only one of them.
+    const Text failures = std::move(*failed);
+    victory.next.erase(failed);
+    if (areTold && failures.source != kNoWinnersBefore)
+        return;
+    const bool isOneVote = victory.source == kWinsWithVote || victory.source == kTimesOutWithVote;
+    victory.next.insert(victory.next.begin(), {isOneVote ? QT_TRANSLATE_NOOP("text", "%1 has voted for it.")
+                                                         : QT_TRANSLATE_NOOP("text", "%1 have voted for it."),
+                                               {victory.arguments.back()}});
+    const bool timesOut = victory.source == kTimesOutWithVote || victory.source == kTimesOutWithVotes;
+    victory.source = failures.source == kSplitBefore       ? kWinsAfterSplit
+                     : failures.source == kNoWinnersBefore ? kWinsAfterFailures
+                     : timesOut                            ? kTimesOutAfterFailure
+                                                           : kWinsAfterFailure;
+    victory.arguments.back() = failures.arguments.front();
 }
 
 void shortenRepeatedStepDowns(Steps& steps) {

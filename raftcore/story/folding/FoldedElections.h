@@ -31,6 +31,8 @@ Steps withFailuresAsOne(const Steps& steps, const Cluster& names);
 Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubject);
 /// Where leaders keep deposing each other while nobody acts, the first two are told, and the others in one step.
 Steps withLaterLeadersAsOne(const Steps& steps);
+/// Elections without a winner explain why a term is skipped. They come before the victory, unless they are told.
+void placeFailedElections(Text& victory, bool areTold);
 /// How a leader hears of its successor is explained once. Later ones get fewer words, and give way to other steps.
 void shortenRepeatedStepDowns(Steps& steps);
 

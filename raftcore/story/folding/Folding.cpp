@@ -376,30 +376,6 @@ Steps withoutRepeatedRepairs(const Steps& steps, const IsPinned& isPinned) {
 
 // ---- Sentences.
 
-/// Elections without a winner explain why a term is skipped. They come before the victory, unless they are told.
-void placeFailedElections(Text& victory, bool areTold) {
-    const auto failed = std::find_if(victory.next.begin(), victory.next.end(), [](const Text& each) {
-        return each.source == kNoWinnerBefore || each.source == kSplitBefore || each.source == kNoWinnersBefore;
-    });
-    if (failed == victory.next.end() || !isVictory(victory))
-        return;
-    // One step tells only one of them.
-    const Text failures = std::move(*failed);
-    victory.next.erase(failed);
-    if (areTold && failures.source != kNoWinnersBefore)
-        return;
-    // A single vote is what the election has turned on.
-    if (victory.source == kWinsWithVote || victory.source == kTimesOutWithVote)
-        victory.next.insert(victory.next.begin(),
-                            {QT_TRANSLATE_NOOP("text", "%1 has voted for it."), {victory.arguments.back()}});
-    const bool timesOut = victory.source == kTimesOutWithVote || victory.source == kTimesOutWithVotes;
-    victory.source = failures.source == kSplitBefore       ? kWinsAfterSplit
-                     : failures.source == kNoWinnersBefore ? kWinsAfterFailures
-                     : timesOut                            ? kTimesOutAfterFailure
-                                                           : kWinsAfterFailure;
-    victory.arguments.back() = failures.arguments.front();
-}
-
 /// Whether these steps have one of this kind since the last leader.
 bool hasSinceLastLeader(StepRun steps, Kind kind) {
     const auto last = std::find_if(steps.rbegin(), steps.rend(), [kind](const StoryStep& each) {

@@ -365,8 +365,10 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
             // The picture of a command's arrival shows little, so it gives way in any case.
             const int crowd = steps[i].kind == Kind::command ? 0 : static_cast<int>(taken[i] + taken[i + 1]);
             const int both = importanceOf(steps[i]) + importanceOf(after) + crowd * importanceOf(Kind::command);
+            // A change that is refused is another request, and no outcome of the one before.
+            const bool isItsOutcome = after.isOutcome() && std::ranges::none_of(after.text.next, isChangeRefusal);
             const bool fits = steps[i].kind == Kind::command ? after.kind != Kind::standing
-                                                             : steps[i].kind == Kind::action && after.isOutcome();
+                                                             : steps[i].kind == Kind::action && isItsOutcome;
             if (fits && !kept.contains(steps[i].event) && !joinedTo.contains(after.event) && (!least || both <= *least))
                 std::tie(next, least) = std::pair(i, both);
         }

@@ -373,8 +373,9 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         return briefTextOf(step);
     if (isAlone && tellsSendingAndCommit(step))
         return firstSentenceOf(step.text);
-    // The commit names the same commands.
-    if (step.text.source == kHasCaughtUp && next.kind == Kind::committed && next.commands == step.commands)
+    // The commit would name the last of its commands again.
+    if (step.text.source == kHasCaughtUp && next.kind == Kind::committed && !step.commands.empty() &&
+        std::ranges::contains(next.commands, step.commands.back()))
         return {kCatchesUpInShort, step.text.arguments};
     // Nothing else says what that entry is. Between an action and its commit, that would bury both.
     if (says(step.text, kNeedsBothMajorities) && !(step.isAction() && next.text.source == kChangeCommitted) &&

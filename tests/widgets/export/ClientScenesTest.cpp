@@ -99,7 +99,7 @@ TEST_F(ClientScenes, AShortWaitHasNoTime) {
 TEST_F(ClientScenes, AnOldAnswerDoesNotStandUnderALaterFault) {
     act(write(282, "x=1") + R"(, {"at": 394, "do": "pause", "server": 3})", 34);
     EXPECT_EQ(notesOn(source_->slide(stepWith("S3 is paused").moment, slideLook(), {}, {})),
-              (Texts{"outage for writes", "begins now"}));
+              (Texts{"outage for writes", "has just begun"}));
 }
 
 TEST_F(ClientScenes, ARaceOfCompareAndSetsShowsWhichHasFailed) {

@@ -532,7 +532,7 @@ TEST_F(StepsOfExports, ALeaderThatHasHandedOverIsShutDownAndNotCrashed) {
     };
     EXPECT_TRUE(has(stoppedAt("600"), "S3 is shut down."));
     EXPECT_TRUE(has(texts(StepsFor::figure), "to start an election at once"));
-    EXPECT_TRUE(has(stoppedAt("501"), "S3 crashes")) << "it still leads then";
+    EXPECT_TRUE(has(stoppedAt("501"), "S3 goes down")) << "it still leads then";
 }
 
 TEST_F(StepsOfExports, AVideoTellsATimeoutOnce) {

@@ -182,7 +182,7 @@ TEST_F(LongerScenes, AShortVideoShowsTheRepairAndKeepsAFewWordsOfReasons) {
             return each.message->term == 3 && !raft::story::commandsIn(*each.message).empty();
         });
     };
-    EXPECT_TRUE(textsWhile(isRepair).contains("S4 sends S2 and S3 what they lack."));
+    EXPECT_TRUE(textsWhile(isRepair).contains("S4 finds out what S2 and S3 lack, and sends it."));
 }
 
 TEST_F(LongerScenes, AHandoverBeforeAPartitionIsOnlyHowTheSceneBegins) {

@@ -9,6 +9,19 @@ class OperatorScenes : public ActedScenes {
 protected:
     OperatorScenes() { settings_.endsOnOutcome = true; }
 
+    void actStopDuringHandover() {
+        act(R"({"event": 20, "time": 339034, "do": "submit", "server": "leader", "command": "set x 1"},
+               {"event": 43, "time": 487744, "do": "transfer", "to": 1},
+               {"event": 46, "time": 496023, "do": "stop", "server": 3})",
+            60, 3, R"({"leadershipTransfer": true})");
+    }
+    void actContestedElection() {
+        act(R"({"event": 32, "time": 299928, "do": "submit", "server": "leader", "command": "set k 1"},
+               {"event": 67, "time": 408503, "do": "partition", "groups": [[5]]},
+               {"event": 151, "time": 894481, "do": "submit", "server": "leader", "command": "set k 2"},
+               {"event": 194, "time": 1061079, "do": "healAll"})",
+            265, 5);
+    }
     void actReadsOnBothSides() {
         act(write(293, "balance=100") + R"(, {"at": 394, "do": "partition", "groups": [[1]]}, )" +
                 write(395, "balance=40") + R"(, {"at": 634, "do": "submit", "server": 1, "command": "get balance"}, )" +
@@ -25,7 +38,7 @@ TEST_F(OperatorScenes, AStopIsNotCalledACrashWithoutASignOfOne) {
     expectEverywhere("S3 goes down.");
 }
 
-TEST_F(OperatorScenes, ALeaderThatIsStoppedFirstCrashes) {
+TEST_F(OperatorScenes, ALeaderCrashesInTheOnlyStopOfARun) {
     act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 3})", 50);
     expectEverywhere("S3 crashes.");
 }
@@ -34,7 +47,7 @@ TEST_F(OperatorScenes, ReadsInAPartitionAreSeenBeforeItHeals) {
     actReadsOnBothSides();
     const Texts panels = texts(StepsFor::figure);
     EXPECT_TRUE(std::ranges::any_of(panels, [](const std::string& each) {
-        return each.ends_with("refuses. A client reads balance=40 from S3. This read went through the log.");
+        return each.ends_with("needs the leader. A client reads balance=40 from S3. This read went through the log.");
     })) << raft::listOf(panels, "\n");
 }
 
@@ -70,6 +83,60 @@ TEST_F(OperatorScenes, AMessageOfAStoppedLeaderThatChangesNothingIsNotShown) {
         if (video.frames[frame].events > history().actions()[2].event)
             ASSERT_EQ(std::ranges::count(factsOf(video, frame).messages, 3U, &scene::MessageFact::from), 0) << frame;
     }
+}
+
+TEST_F(OperatorScenes, ALeaderThatIsStoppedDuringItsHandoverDoesNotCrash) {
+    actStopDuringHandover();
+    expectEverywhere("S3 goes down.");
+    EXPECT_FALSE(has(texts(), "refuses")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(OperatorScenes, BesideALostRequestForAVoteTheOthersAreSeen) {
+    actStopDuringHandover();
+    const std::vector<scene::FigureArrow> arrows = arrowsOfStep("S3 goes down");
+    EXPECT_EQ(std::ranges::count(arrows, true, &scene::FigureArrow::isLost), 1);
+    EXPECT_EQ(std::ranges::count(arrows, false, &scene::FigureArrow::isLost), 1);
+}
+
+TEST_F(OperatorScenes, AVictoryOverARivalShowsAndNamesItsOwnVotes) {
+    actContestedElection();
+    EXPECT_TRUE(stepWith("wins term 6").text.ends_with("S4 and S5 have voted for it.")) << raft::listOf(texts(), "\n");
+    EXPECT_EQ(arrowsOfStep("wins term 6").size(), 2U);
+}
+
+TEST_F(OperatorScenes, ARejectionIsToldWhileItIsUnderWay) {
+    actContestedElection();
+    const auto isUnderWay = [](const raft::Cluster& cluster) {
+        return cluster.server(3).role == raft::Role::leader && cluster.server(3).persistent.currentTerm == 1 &&
+               std::ranges::any_of(cluster.inFlight(), [](const raft::InFlight& each) {
+                   return each.message->kind() == raft::MessageKind::appendEntriesReply && each.message->term == 3;
+               });
+    };
+    EXPECT_EQ(textsWhile(isUnderWay),
+              std::set<std::string>{"S5 has the higher term 3, and rejects a message from S3."});
+}
+
+TEST_F(OperatorScenes, AClientsBoxTakesNoCommandOutOfAFigure) {
+    act(write(236, "seat12A=free") + R"(, {"at": 432, "do": "partition", "groups": [[1]]}, )" +
+            write(440, "seat12A=sold") +
+            R"(, {"at": 500, "do": "read", "key": "seat12A", "server": 1, "mode": "local"}, )" +
+            write(520, "get seat12A"),
+        120, 5);
+    const Texts words = wordsOfFigure();
+    EXPECT_FALSE(has(words, "…")) << raft::listOf(words, "\n");
+    EXPECT_GT(std::ranges::count(words, "get"), 0);
+    EXPECT_TRUE(has(words, "outdated answer"));
+}
+
+TEST_F(OperatorScenes, ARefusedChangeDoesNotShareThePanelOfTheOneBefore) {
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 2}, {"at": 500, "do": "removeServer", "server": 2},
+        {"at": 510, "do": "addServer", "server": 4}, {"at": 700, "do": "addServer", "server": 4},
+        {"at": 1000, "do": "promote", "server": 4})",
+        170, 3, R"({"jointConsensus": true})");
+    const Texts panels = texts(StepsFor::figure);
+    ASSERT_TRUE(has(panels, "refuses the change")) << raft::listOf(panels, "\n");
+    for (const std::string& each : panels)
+        EXPECT_FALSE(each.contains("remove S2") && each.contains("refuses the change")) << each;
 }
 
 } // namespace raftarium

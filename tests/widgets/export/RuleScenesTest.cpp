@@ -241,7 +241,8 @@ TEST_F(RuleScenes, WordsAboutAPassingStateDoNotStayAboveTheNextText) {
             write(465, "y=8"),
         145, 5);
     const scene::VideoScript video = gif();
-    EXPECT_TRUE(has(textsOfGif(), "S2 sends S1, S4 and S5 what they lack.")) << raft::listOf(textsOfGif(), "\n");
+    EXPECT_TRUE(has(textsOfGif(), "S2 finds out what S1, S4 and S5 lack, and sends it."))
+        << raft::listOf(textsOfGif(), "\n");
     for (const scene::SheetText& text : video.texts)
         EXPECT_FALSE(has({text.before}, "what they lack")) << text.whole();
 }

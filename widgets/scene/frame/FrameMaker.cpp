@@ -364,6 +364,29 @@ static void addRestOfMajority(const raft::Message& deciding, const raft::Cluster
     }
 }
 
+/// The text of a victory explains a refusal only if it is for the winner's log. One for a rival would look like that.
+static void dropVotesForRivals(const raft::Cluster& cluster, std::vector<FigureArrow>& arrows) {
+    std::erase_if(arrows, [&cluster](const FigureArrow& each) {
+        const raft::Message& answer = *each.message.message;
+        const raft::Host* voter = cluster.findHost(answer.from);
+        return answer.isDenial() && voter && voter->server.state().persistent.votedFor != 0;
+    });
+}
+
+/// If a fault stops one request for a vote, the others must be seen to go on. Their votes may win the election.
+static void addOtherRequests(const raft::Cluster& cluster, std::vector<FigureArrow>& arrows) {
+    for (const raft::InFlight& flight : cluster.inFlight()) {
+        const auto isSibling = [&flight](const FigureArrow& each) { return each.message.cause == flight.cause; };
+        const auto isSame = [&](const FigureArrow& each) {
+            return isSibling(each) && each.message.message->to == flight.message->to;
+        };
+        if (const FigureArrow arrow = arrowUnderWay(flight, cluster);
+            flight.message->kind() == raft::MessageKind::requestVote && !arrow.isLost &&
+            std::ranges::any_of(arrows, isSibling) && std::ranges::none_of(arrows, isSame))
+            arrows.push_back(arrow);
+    }
+}
+
 std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& cluster) const {
     const raft::BranchHistory& history = timeline_.history();
     const raft::EventIndex events = cluster.eventCount();
@@ -397,8 +420,10 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
             arrows.push_back(arrowUnderWay(flight, cluster));
     }
     addEarlierDrops(last, book_, arrows);
-    if (isFault)
+    if (isFault) {
+        addOtherRequests(cluster, arrows);
         dropCrossesOnOtherArrows(arrows);
+    }
     if (isRoutine || !last.message)
         return arrows;
     // The reply that makes a leader go on with a change of members is about something else.
@@ -430,6 +455,8 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
         addRestOfMajority(deciding, cluster, history, book_, arrows);
     else if (deciding.kind() == raft::MessageKind::requestVoteReply)
         addEarlierVotes(deciding, cluster, history, book_, arrows);
+    if ((last.record.marks & raft::mark::kLeader) != 0)
+        dropVotesForRivals(cluster, arrows);
     return arrows;
 }
 

@@ -99,6 +99,8 @@ static std::string fittingWords(std::string_view words, double room, Font font, 
         arrow != std::string_view::npos && space < arrow &&
         measure.width(words.substr(space + 1), font) <= room + kCellPadding / 2)
         return std::string(words.substr(space + 1));
+    if (words.starts_with("get ") && measure.width("get", font) <= room + kCellPadding / 2)
+        return "get";
     const std::size_t sign = std::min(words.find('='), words.find("→"));
     // Without the dots, a term and a value would read as an equation.
     for (const char* dots : {"…", ""}) {
@@ -109,18 +111,19 @@ static std::string fittingWords(std::string_view words, double room, Font font, 
     return room < kLeastCut * font.size ? std::string() : elided(measure, words, font, room + 0.01);
 }
 
-/// Writes a key above its value, and returns whether both had room.
+/// Writes a key above its value, or a first word above the rest. Returns whether both had room.
 static bool writeInTwoLines(Sketch& sketch, const Rect& cell, std::string_view words, Font font, Color ink) {
-    const std::size_t sign = words.find('=');
-    const auto fits = [&](std::string_view line) {
-        return sketch.measure().width(line, font) <= cell.width - kCellPadding / 2;
-    };
-    if (sign == std::string_view::npos || cell.height < 2.3 * font.size || !fits(words.substr(0, sign + 1)) ||
-        !fits(words.substr(sign + 1)))
+    const std::size_t sign = words.find_first_of("= ");
+    if (sign == std::string_view::npos || cell.height < 2.3 * font.size)
+        return false;
+    const std::string first(words.substr(0, words[sign] == '=' ? sign + 1 : sign));
+    const std::string second(words.substr(sign + 1));
+    if (std::max(sketch.measure().width(first, font), sketch.measure().width(second, font)) >
+        cell.width - kCellPadding / 2)
         return false;
     const Point half{0, 0.56 * font.size};
-    sketch.centeredText(cell.center() - half, std::string(words.substr(0, sign + 1)), font, ink);
-    sketch.centeredText(cell.center() + half, std::string(words.substr(sign + 1)), font, ink);
+    sketch.centeredText(cell.center() - half, first, font, ink);
+    sketch.centeredText(cell.center() + half, second, font, ink);
     return true;
 }
 
@@ -128,7 +131,7 @@ static bool writeInTwoLines(Sketch& sketch, const Rect& cell, std::string_view w
 static bool writeTermAndTwoLines(Sketch& sketch, const Rect& cell, const std::string& term, std::string_view words,
                                  Font font, Color ink) {
     // For so short a key, a large term is worth more.
-    if (!term.empty() && words.find('=') <= 2)
+    if (!term.empty() && words.find_first_of("= ") <= 2)
         return false;
     const Font bold{font.size, Weight::bold};
     const double field = term.empty() ? 0 : sketch.measure().width(term, bold) + kFieldGap;

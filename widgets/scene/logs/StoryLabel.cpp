@@ -37,6 +37,9 @@ std::string storyLabel(const raft::Cluster& cluster, const raft::ServerState& se
     // Its new value would be read as the latest one.
     if (entryState(server, cluster, index) != EntryState::uncommitted && raft::isFailedSwap(log, index))
         return words.say(QT_TRANSLATE_NOOP("text", "cas failed"));
+    // Nothing in an export explains "x?".
+    if (const raft::Command* command = log.at(index).command(); command && command->kind == raft::CommandKind::get)
+        return "get " + command->key;
     return shortCommand(log.at(index));
 }
 

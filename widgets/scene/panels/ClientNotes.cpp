@@ -114,7 +114,7 @@ ClientNote noteOfOutage(const raft::Outage& outage, const Words& words) {
                 outage.isOver ? NoteState::answered : NoteState::waiting};
     return {words.say(QT_TRANSLATE_NOOP("text", "outage for writes")),
             words.say({outage.isOver ? QT_TRANSLATE_NOOP("text", "over after %1 ms")
-                       : time == "0" ? QT_TRANSLATE_NOOP("text", "begins now")
+                       : time == "0" ? QT_TRANSLATE_NOOP("text", "has just begun")
                                      : QT_TRANSLATE_NOOP("text", "%1 ms so far"),
                        {time}}),
             outage.isOver ? NoteState::answered : NoteState::failed};

@@ -164,6 +164,11 @@ static std::size_t lineEnd(const TextMeasure& measure, std::string_view text, Fo
     if ((word == " term" || word == " index" || word == " entry" || word == " Term" || word == " Index") &&
         wordBefore > 0 && near.find_first_of("0123456789", end) == end + 1)
         return wordBefore;
+    // A very short last word would be lost on a line of its own.
+    constexpr std::size_t kLonelyWord = 5;
+    if (wordBefore > 0 && text.size() - end <= kLonelyWord && text.substr(end).starts_with(' ') &&
+        text.ends_with('.') && measure.width(text.substr(wordBefore), font) <= room / 2)
+        return wordBefore;
     const bool isNumber = word.size() > 1 && word.back() >= '0' && word.back() <= '9';
     if (isNumber && wordBefore > 0 && near.substr(end).starts_with(" ms"))
         return wordBefore;

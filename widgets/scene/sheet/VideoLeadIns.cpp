@@ -95,9 +95,9 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
     // Without the repair, a heartbeat would seem to bring or replace entries. These words hold from its first refusal
     // to its last entry.
-    const std::string brief =
-        words.say(raft::story::counted(refusing.size(), QT_TRANSLATE_NOOP("text", "%2 sends %1 what it lacks."),
-                                       QT_TRANSLATE_NOOP("text", "%2 sends %1 what they lack."), text.arguments));
+    const std::string brief = words.say(
+        raft::story::counted(refusing.size(), QT_TRANSLATE_NOOP("text", "%2 finds out what %1 lacks, and sends it."),
+                             QT_TRANSLATE_NOOP("text", "%2 finds out what %1 lack, and sends it."), text.arguments));
     // A step that speaks of refusals has to show them.
     if (const raft::Event end = cursor.event(timeline.branch(), last);
         end.reason(raft::Reason::nextSteppedBack) || end.reason(raft::Reason::nextSkippedBack))
@@ -152,8 +152,8 @@ static raft::Text textOfRound(const raft::BranchHistory& history, const Round& r
                                          raft::number(term)};
     if (term > 0)
         return raft::story::counted(round.candidates.size(),
-                                    QT_TRANSLATE_NOOP("text", "Nobody has won yet, and %1 asks for votes in term %2."),
-                                    QT_TRANSLATE_NOOP("text", "Nobody has won yet, and %1 compete in term %2."), words);
+                                    QT_TRANSLATE_NOOP("text", "In a later round, %1 asks for votes in term %2."),
+                                    QT_TRANSLATE_NOOP("text", "In a later round, %1 compete in term %2."), words);
     const bool isEarly = history.actionAt(round.first) &&
                          history.stateAfter(round.first).timing().electionTimers == raft::TimerMode::automatic;
     return raft::story::counted(round.candidates.size(),
@@ -214,6 +214,22 @@ static raft::Text textOfVainAttempts(const raft::BranchHistory& history, raft::E
     return raft::story::counted(candidates.size(), QT_TRANSLATE_NOOP("text", "An attempt by %1 has failed."),
                                 QT_TRANSLATE_NOOP("text", "Attempts by %1 have failed."),
                                 {raft::story::serverNames(candidates, history.stateAfter(end))});
+}
+
+/// A rejection that deposes a leader is told when it sets out, if the step begins with these words. They are the
+/// first sentence of `kRejectsOldLeader`, in each language.
+static void addRejection(const ScriptStep& step, const raft::EventRecord& stepDown, const raft::BranchHistory& history,
+                         const Words& words, LeadIns& texts) {
+    const raft::Cluster then = history.stateAfter(stepDown.cause + 1);
+    const raft::Host* sender = then.findHost(history.record(stepDown.cause).server);
+    if (!sender)
+        return;
+    std::string text =
+        words.say({QT_TRANSLATE_NOOP("text", "%3 has the higher term %2, and rejects a message from %1."),
+                   {then.nameOf(stepDown.server), raft::number(sender->server.state().persistent.currentTerm),
+                    then.nameOf(sender->id())}});
+    if (step.text.main.starts_with(text) && (texts.empty() || texts.back().events <= stepDown.cause))
+        texts.push_back({stepDown.cause + 1, std::move(text)});
 }
 
 /// The event in which the leader begins a joint configuration.
@@ -283,6 +299,8 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     } else {
         addRepair(timeline, from, last, words, texts);
     }
+    if ((outcome.marks & raft::mark::kStepDown) != 0 && outcome.cause >= from && outcome.cause < last)
+        addRejection(step, outcome, history, words, texts);
     if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});
         stepDown && *stepDown >= from && !step.parts.stepDown.empty() && (outcome.marks & raft::mark::kStepDown) == 0) {
         // What follows it is told by the rest of the step.

@@ -96,6 +96,11 @@ double lengthUntilLost(const ArrowLine& line, const MessageFact& message, const 
     }
     if (message.meetsOneWayCut)
         return partBeforeOneWayCut(message, facts, layout) * whole;
+    // Halfway, the cross would stand beside another server's row.
+    if (const ServerFact* receiver = facts.find(message.to); layout.rows && facts.hasArrows && receiver &&
+                                                             receiver->health == Health::stopped &&
+                                                             !isWayBroken(message, facts))
+        return std::max(kLostAfter * whole, whole - 2 * arrowHeadOf(layout));
     // In rows, the sign of a cut is in the middle of its lane.
     return (layout.rows && isWayBroken(message, facts) ? 0.5 : kLostAfter) * whole;
 }

@@ -329,7 +329,7 @@ private:
         if (fact.health == Health::stopped)
             return {};
         if (fact.votes.empty())
-            return refusalWords(fact);
+            return fact.leads() ? std::string() : refusalWords(fact);
         const raft::Configuration& members = frame_.cluster.server(fact.id).configuration;
         raft::ServerSet granted;
         for (const VoteFact& each : fact.votes) {

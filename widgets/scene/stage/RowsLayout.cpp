@@ -267,9 +267,10 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
                                  room - widths.least - kLeastLanes * layout.sizes.glyph);
     // A narrow figure has the box of a client in the place of its lanes.
     constexpr double kClientBox = 7.5;
-    const double box = frame.isFigure() && requestToShow(frame)
-                           ? std::min(kClientBox * rows.logs.texts.least, room - widths.least)
-                           : 0;
+    // A story has the answer below its picture too, so there the box must not cut any command.
+    const double forBox = room - (frame.options.isOfStory ? kAtEase * widths.ample : widths.least);
+    const double box =
+        frame.isFigure() && requestToShow(frame) ? std::min(kClientBox * rows.logs.texts.least, forBox) : 0;
     double lanes = lanesWidth(room - needed, widths, count, layout, frame);
     if (frame.isFigure() && canvas.size.width < kRoomForLabels)
         lanes = lanesBesideRoleWords(lanes, room - needed, widths, facts, logs, layout);
