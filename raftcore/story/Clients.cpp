@@ -42,8 +42,8 @@ void Clients::observe(const Telling& telling) {
             telling.dropActionStep();
             Text text(kSent, {telling.name(), commandNames({unloggedCommand(request)})});
             addSentences(text, refusalText(telling, request));
-            // The same server would answer a local read.
-            if (request.command->kind == CommandKind::get && !request.read && !leads(*telling.host))
+            // The same server would answer a local read. A redirection explains itself.
+            if (request.command->kind == CommandKind::get && !request.read && says(text, kRefusesWithoutLeader))
                 addSentences(text,
                              QT_TRANSLATE_NOOP("text", "Such a read goes through the log, so it needs the leader."));
             telling.tell(StoryKind::command, std::move(text), {telling.host->id()}, {unloggedCommand(request)});

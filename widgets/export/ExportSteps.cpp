@@ -5,6 +5,7 @@
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/StoryBook.h"
+#include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/Folding.h"
 #include "raftcore/story/folding/Shortening.h"
 #include "raftcore/story/folding/StepTexts.h"
@@ -329,6 +330,7 @@ raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProg
                                    end, isPinned);
         if (!progress(0))
             return cancelled();
+        raft::story::nameStopsNeutrally(story);
         raft::endOnStanding(story, end);
         if (const raft::Text lasted = raft::whatHasLasted(story, end);
             !lasted.empty() && raft::brokenIn(timeline, branch.id, to).empty())

@@ -19,8 +19,8 @@ Steps withTimeoutsAsOne(const Steps& steps, const Cluster& names);
 void keepFewBlockades(Steps& steps);
 /// A server that has handed over its leadership, and is stopped by the next action, has not had an accident.
 void nameShutdowns(Steps& steps);
-/// The same button serves for a crash and for maintenance. So a server only "goes down", unless it leaves a command
-/// open, or is the leader in the only stop of a run.
+/// The same button serves for a crash and for maintenance. So in an export a server only "goes down", unless it leaves
+/// a command open, or is the leader in the only stop of a run.
 void nameStopsNeutrally(Steps& steps);
 /// Whether one server crashes or goes down, or several do. A shutdown is no such fault.
 bool tellsStop(const Text& text);

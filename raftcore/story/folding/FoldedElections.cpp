@@ -271,6 +271,17 @@ void placeFailedElections(Text& victory, bool areTold) {
     victory.arguments.back() = failures.arguments.front();
 }
 
+void dropOwnInheritance(Steps& steps) {
+    ServerId leader = 0;
+    bool isElectedAgain = false;
+    for (StoryStep& step : steps) {
+        if (step.kind == StoryKind::leader)
+            isElectedAgain = std::exchange(leader, step.servers.front()) == step.servers.front();
+        if (isElectedAgain)
+            std::erase_if(step.text.next, tellsInheritance);
+    }
+}
+
 void shortenRepeatedStepDowns(Steps& steps) {
     std::vector<Text*> afterVictories;
     for (std::size_t i = 1; i < steps.size(); ++i) {

@@ -33,6 +33,8 @@ Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubje
 Steps withLaterLeadersAsOne(const Steps& steps);
 /// Elections without a winner explain why a term is skipped. They come before the victory, unless they are told.
 void placeFailedElections(Text& victory, bool areTold);
+/// A leader that is elected again has made its entries itself, so they do not come from a "new leader".
+void dropOwnInheritance(Steps& steps);
 /// How a leader hears of its successor is explained once. Later ones get fewer words, and give way to other steps.
 void shortenRepeatedStepDowns(Steps& steps);
 

@@ -576,11 +576,11 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withOneStepPerEvent(withActionsMerged(withRepairsAsOne(steps, end), end, isPinned));
     tellWaitOnce(steps);
     shortenRepeatedStepDowns(steps);
+    dropOwnInheritance(steps);
     if (isAboutApplyingAgain(steps))
         showWhatCrashForgets(steps);
     rewordCatchUpsAfterLoss(steps);
     nameShutdowns(steps);
-    nameStopsNeutrally(steps);
     if (end.timing().electionTimers == TimerMode::automatic)
         nameEarlyTimeouts(steps);
     return withTimeoutsAsOne(withArrivalsInCommits(steps, isPinned), end);

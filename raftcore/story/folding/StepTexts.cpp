@@ -80,7 +80,7 @@ Text firstSentenceOf(Text text) {
     return text;
 }
 
-static bool tellsInheritance(const Text& aside) {
+bool tellsInheritance(const Text& aside) {
     return aside.source == kInheritedEntry || aside.source == kInheritedEntries;
 }
 

@@ -10,6 +10,8 @@ namespace raft {
 
 /// Whether a candidate gets no vote because its log lacks commands.
 bool isRefusedForItsLog(const StoryStep& step);
+/// Whether a sentence says that entries from a new leader keep their old term.
+bool tellsInheritance(const Text& aside);
 /// Whether a read ends in this step, with a value or with a refusal.
 bool tellsAnswerToRead(const StoryStep& step);
 /// Whether a sentence names a winner and its voters.

@@ -194,7 +194,7 @@ TEST_F(EditingSteps, ARewordedStepEndsInTheWindowWithTheNextStep) {
     session().act(raft::action::Submit{raft::Command::parse("set x 1").value(), 0});
     session().seek(crash + 60);
     openSteps(ExportPurpose::handout);
-    ASSERT_TRUE(list_->item(1)->text().contains("crashes"));
+    ASSERT_TRUE(list_->item(1)->text().contains("goes down"));
     reword(1, "Nothing is committed.");
     close();
 

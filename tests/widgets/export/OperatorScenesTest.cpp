@@ -139,4 +139,15 @@ TEST_F(OperatorScenes, ARefusedChangeDoesNotShareThePanelOfTheOneBefore) {
         EXPECT_FALSE(each.contains("remove S2") && each.contains("refuses the change")) << each;
 }
 
+TEST_F(OperatorScenes, ALeaderThatIsElectedAgainIsNoNewSourceOfItsOwnEntries) {
+    actContestedElection();
+    ASSERT_TRUE(has(texts(), "S3 wins term 6") && has(texts(), "S5 has caught up"));
+    EXPECT_FALSE(has(texts(), "from the new leader")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(OperatorScenes, AReadThatIsSentToTheLeaderNeedsNoFurtherReason) {
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "submit", "server": 1, "command": "get x"})", 40);
+    EXPECT_TRUE(stepWith("get x").text.ends_with("sends the client to S3.")) << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium
