@@ -387,6 +387,20 @@ static void addOtherRequests(const raft::Cluster& cluster, std::vector<FigureArr
     }
 }
 
+/// What a crash or a cut does depends on the entries and votes that are under way.
+static void addMessagesAtFault(const raft::Event& last, const raft::Cluster& cluster,
+                               std::vector<FigureArrow>& arrows) {
+    for (const raft::InFlight& flight : cluster.inFlight()) {
+        const raft::Message& message = *flight.message;
+        // That an earlier crash has stopped the receiver is no news, and it may be back in time.
+        const raft::Host* receiver = cluster.findHost(message.to);
+        const bool isToStopped = receiver && receiver->stopped && message.to != last.record.server;
+        if (!isToStopped && !isBeat(message) && message.kind() != raft::MessageKind::appendEntriesReply &&
+            (last.record.server == message.from || arrowUnderWay(flight, cluster).isLost))
+            arrows.push_back(arrowUnderWay(flight, cluster));
+    }
+}
+
 std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& cluster) const {
     const raft::BranchHistory& history = timeline_.history();
     const raft::EventIndex events = cluster.eventCount();
@@ -408,17 +422,9 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     if (last.message && last.message->message->isDenial() && !arrows.empty())
         return arrows;
     addEarlierTimeouts(cluster, history, book_, arrows);
-    // What a crash or a cut does depends on the entries and votes that are under way.
     const bool isFault = (last.record.marks & (raft::mark::kStop | raft::mark::kCut)) != 0;
-    for (const raft::InFlight& flight : cluster.inFlight()) {
-        const raft::Message& message = *flight.message;
-        // That an earlier crash has stopped the receiver is no news, and it may be back in time.
-        const raft::Host* receiver = cluster.findHost(message.to);
-        const bool isToStopped = receiver && receiver->stopped && message.to != last.record.server;
-        if (isFault && !isToStopped && !isBeat(message) && message.kind() != raft::MessageKind::appendEntriesReply &&
-            (last.record.server == message.from || arrowUnderWay(flight, cluster).isLost))
-            arrows.push_back(arrowUnderWay(flight, cluster));
-    }
+    if (isFault)
+        addMessagesAtFault(last, cluster, arrows);
     addEarlierDrops(last, book_, arrows);
     if (isFault) {
         addOtherRequests(cluster, arrows);
