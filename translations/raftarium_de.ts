@@ -29436,14 +29436,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Änderung gilt erst, wenn sie angewendet wird.</translation>
     </message>
     <message>
-        <source>The change is committed: %1 is the only voter.</source>
-        <translation>Die Änderung ist committet: %1 ist der einzige Wähler.</translation>
-    </message>
-    <message>
-        <source>The change is committed: %1 are the voters.</source>
-        <translation>Die Änderung ist committet: %1 sind die Wähler.</translation>
-    </message>
-    <message>
         <source> and </source>
         <extracomment>Between the last two names of a list</extracomment>
         <translation> und </translation>
@@ -30436,10 +30428,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Timer, der von Hand abläuft</translation>
     </message>
     <message>
-        <source>involved in the broken property</source>
-        <translation>an der verletzten Eigenschaft beteiligt</translation>
-    </message>
-    <message>
         <source>speed of the clock</source>
         <translation>Tempo der Uhr</translation>
     </message>
@@ -30882,16 +30870,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 bekommen das Log zuerst als Learner, ohne Stimme.</translation>
     </message>
     <message>
-        <source>Narrow entries show only the value of a command: %1.</source>
-        <translation>Schmale Einträge zeigen nur den Wert eines Befehls: %1.</translation>
-    </message>
-    <message>
         <source>%1 wins term %2.</source>
         <translation>%1 gewinnt Term %2.</translation>
-    </message>
-    <message>
-        <source>Both majorities have committed the joint configuration, so %1 appends the new one.</source>
-        <translation>Die gemeinsame Konfiguration ist mit beiden Mehrheiten committet, also hängt %1 die neue an.</translation>
     </message>
     <message>
         <source>%1 has not heard of term %2, and still acts as leader.</source>
@@ -31485,10 +31465,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 bekommen %3 aus Nachrichten, die %2 vor seinem Stopp gesendet hat.</translation>
     </message>
     <message>
-        <source>A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.</source>
-        <translation>Eine Mehrheit hat jetzt %1, aber es stammt aus einem früheren Term, also wartet sein Commit auf einen neuen Eintrag.</translation>
-    </message>
-    <message>
         <source>%1 was committed, but the read does not return it.</source>
         <translation>%1 war committet, aber der Lesezugriff liefert es nicht.</translation>
     </message>
@@ -31719,10 +31695,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Sie sind keine Mitglieder, also fehlen sie dem Cluster nicht.</translation>
     </message>
     <message>
-        <source>With both majorities, %1 appends the new configuration.</source>
-        <translation>Mit beiden Mehrheiten hängt %1 die neue Konfiguration an.</translation>
-    </message>
-    <message>
         <source>committed, except dashed entries</source>
         <translation>committet, außer gestrichelte Einträge</translation>
     </message>
@@ -31749,10 +31721,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 still reaches both majorities.</source>
         <translation>%1 erreicht noch beide Mehrheiten.</translation>
-    </message>
-    <message>
-        <source>A joint configuration gets both majorities.</source>
-        <translation>Eine gemeinsame Konfiguration bekommt beide Mehrheiten.</translation>
     </message>
     <message>
         <source>%1 times out. After a pre-vote, it asks for votes.</source>
@@ -32547,14 +32515,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%2 findet heraus, was bei %1 fehlt, und schickt es ihnen.</translation>
     </message>
     <message>
-        <source>In a later round, %1 asks for votes in term %2.</source>
-        <translation>In einer späteren Runde bittet %1 in Term %2 um Stimmen.</translation>
-    </message>
-    <message>
-        <source>In a later round, %1 compete in term %2.</source>
-        <translation>In einer späteren Runde konkurrieren %1 in Term %2.</translation>
-    </message>
-    <message>
         <source>An attempt by %1 has failed.</source>
         <translation>Ein Versuch von %1 ist gescheitert.</translation>
     </message>
@@ -32567,8 +32527,52 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%3 lehnt eine Nachricht von %1 ab, weil er im höheren Term %2 ist.</translation>
     </message>
     <message>
-        <source>So far, %2 of %3 old voters and %4 of %5 new ones have confirmed entry %1.</source>
-        <translation>Bisher haben %2 der %3 alten und %4 der %5 neuen Wähler Eintrag %1 bestätigt.</translation>
+        <source>Its next attempt fails too.</source>
+        <translation>Auch sein nächster Versuch scheitert.</translation>
+    </message>
+    <message>
+        <source>With an old and a new majority, %1 appends the new configuration.</source>
+        <translation>Mit einer alten und einer neuen Mehrheit hängt %1 die neue Konfiguration an.</translation>
+    </message>
+    <message>
+        <source>%1 installs the snapshot up to entry %2.</source>
+        <translation>%1 installiert den Snapshot bis Eintrag %2.</translation>
+    </message>
+    <message>
+        <source>The change of members is committed: %1 is the only voter.</source>
+        <translation>Die Änderung der Mitglieder ist committet: %1 ist der einzige Wähler.</translation>
+    </message>
+    <message>
+        <source>An old and a new majority have committed the joint configuration, so %1 appends the new one.</source>
+        <translation>Eine alte und eine neue Mehrheit haben die gemeinsame Konfiguration committet, also hängt %1 die neue an.</translation>
+    </message>
+    <message>
+        <source>The change of members is committed: %1 are the voters.</source>
+        <translation>Die Änderung der Mitglieder ist committet: %1 sind die Wähler.</translation>
+    </message>
+    <message>
+        <source>A majority holds %1, but it is from an earlier term, so its commit waits for a new entry.</source>
+        <translation>Eine Mehrheit hat %1, aber es stammt aus einem früheren Term, also wartet sein Commit auf einen neuen Eintrag.</translation>
+    </message>
+    <message>
+        <source>Narrow entries show only a part of these commands: %1.</source>
+        <translation>Schmale Einträge zeigen nur einen Teil dieser Befehle: %1.</translation>
+    </message>
+    <message>
+        <source>A joint configuration gets an old and a new majority.</source>
+        <translation>Eine gemeinsame Konfiguration bekommt eine alte und eine neue Mehrheit.</translation>
+    </message>
+    <message>
+        <source>where a guarantee is broken</source>
+        <translation>wo eine Garantie verletzt ist</translation>
+    </message>
+    <message>
+        <source>%1 compete in term %2.</source>
+        <translation>%1 konkurrieren in Term %2.</translation>
+    </message>
+    <message>
+        <source>Entry %1: the leader has counted %2 of %3 old and %4 of %5 new voters.</source>
+        <translation>Eintrag %1: Der Leader hat %2 von %3 alten und %4 von %5 neuen Wählern gezählt.</translation>
     </message>
 </context>
 </TS>

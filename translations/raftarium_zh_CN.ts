@@ -29404,14 +29404,6 @@ Click to go to the event that wrote it.</source>
         <translation>变更要到应用时才生效。</translation>
     </message>
     <message>
-        <source>The change is committed: %1 is the only voter.</source>
-        <translation>变更已提交：%1 是唯一的投票成员。</translation>
-    </message>
-    <message>
-        <source>The change is committed: %1 are the voters.</source>
-        <translation>变更已提交：投票成员是 %1。</translation>
-    </message>
-    <message>
         <source> and </source>
         <extracomment>Between the last two names of a list</extracomment>
         <translation> 和 </translation>
@@ -30404,10 +30396,6 @@ Click to go to the event that wrote it.</source>
         <translation>手动触发的计时器</translation>
     </message>
     <message>
-        <source>involved in the broken property</source>
-        <translation>与被违反的性质有关</translation>
-    </message>
-    <message>
         <source>speed of the clock</source>
         <translation>时钟的快慢</translation>
     </message>
@@ -30850,16 +30838,8 @@ Click to go to the event that wrote it.</source>
         <translation>%1 先作为学习者接收日志，没有投票权。</translation>
     </message>
     <message>
-        <source>Narrow entries show only the value of a command: %1.</source>
-        <translation>较窄的条目只显示命令的值：%1。</translation>
-    </message>
-    <message>
         <source>%1 wins term %2.</source>
         <translation>%1 赢得任期 %2。</translation>
-    </message>
-    <message>
-        <source>Both majorities have committed the joint configuration, so %1 appends the new one.</source>
-        <translation>联合配置已由两个多数派提交，所以 %1 追加新配置。</translation>
     </message>
     <message>
         <source>%1 has not heard of term %2, and still acts as leader.</source>
@@ -31453,10 +31433,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 从 %2 停止前发出的消息中得到 %3。</translation>
     </message>
     <message>
-        <source>A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.</source>
-        <translation>多数派现在持有 %1，但它来自更早的任期，所以要等一个新条目才能提交。</translation>
-    </message>
-    <message>
         <source>%1 was committed, but the read does not return it.</source>
         <translation>%1 已经提交，但这次读取没有返回它。</translation>
     </message>
@@ -31687,10 +31663,6 @@ Click to go to the event that wrote it.</source>
         <translation>它们不是成员，所以集群不受影响。</translation>
     </message>
     <message>
-        <source>With both majorities, %1 appends the new configuration.</source>
-        <translation>得到两个多数派后，%1 追加新配置。</translation>
-    </message>
-    <message>
         <source>committed, except dashed entries</source>
         <translation>已提交（虚线条目除外）</translation>
     </message>
@@ -31717,10 +31689,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 still reaches both majorities.</source>
         <translation>%1 仍能联系到两个多数派。</translation>
-    </message>
-    <message>
-        <source>A joint configuration gets both majorities.</source>
-        <translation>联合配置得到了两个多数派。</translation>
     </message>
     <message>
         <source>%1 times out. After a pre-vote, it asks for votes.</source>
@@ -32515,14 +32483,6 @@ Click to go to the event that wrote it.</source>
         <translation>%2 查明 %1 缺少的内容，并发给它们。</translation>
     </message>
     <message>
-        <source>In a later round, %1 asks for votes in term %2.</source>
-        <translation>在之后的一轮中，%1 在任期 %2 请求投票。</translation>
-    </message>
-    <message>
-        <source>In a later round, %1 compete in term %2.</source>
-        <translation>在之后的一轮中，%1 在任期 %2 竞选。</translation>
-    </message>
-    <message>
         <source>An attempt by %1 has failed.</source>
         <translation>%1 的一次尝试失败了。</translation>
     </message>
@@ -32535,8 +32495,52 @@ Click to go to the event that wrote it.</source>
         <translation>%3 已处于更高的任期 %2，所以拒绝了 %1 的消息。</translation>
     </message>
     <message>
-        <source>So far, %2 of %3 old voters and %4 of %5 new ones have confirmed entry %1.</source>
-        <translation>到目前为止，条目 %1 已获 %3 个旧投票成员中的 %2 个、%5 个新投票成员中的 %4 个确认。</translation>
+        <source>Its next attempt fails too.</source>
+        <translation>它的下一次尝试也失败了。</translation>
+    </message>
+    <message>
+        <source>With an old and a new majority, %1 appends the new configuration.</source>
+        <translation>得到新旧两个多数派后，%1 追加新配置。</translation>
+    </message>
+    <message>
+        <source>%1 installs the snapshot up to entry %2.</source>
+        <translation>%1 安装直到条目 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>The change of members is committed: %1 is the only voter.</source>
+        <translation>成员变更已提交：%1 是唯一的投票成员。</translation>
+    </message>
+    <message>
+        <source>An old and a new majority have committed the joint configuration, so %1 appends the new one.</source>
+        <translation>联合配置已由新旧两个多数派提交，所以 %1 追加新配置。</translation>
+    </message>
+    <message>
+        <source>The change of members is committed: %1 are the voters.</source>
+        <translation>成员变更已提交：投票成员是 %1。</translation>
+    </message>
+    <message>
+        <source>A majority holds %1, but it is from an earlier term, so its commit waits for a new entry.</source>
+        <translation>多数派持有 %1，但它来自更早的任期，所以要等一个新条目才能提交。</translation>
+    </message>
+    <message>
+        <source>Narrow entries show only a part of these commands: %1.</source>
+        <translation>较窄的条目只显示这些命令的一部分：%1。</translation>
+    </message>
+    <message>
+        <source>A joint configuration gets an old and a new majority.</source>
+        <translation>联合配置得到了新旧两个多数派。</translation>
+    </message>
+    <message>
+        <source>where a guarantee is broken</source>
+        <translation>保证被违反之处</translation>
+    </message>
+    <message>
+        <source>%1 compete in term %2.</source>
+        <translation>%1 在任期 %2 竞选。</translation>
+    </message>
+    <message>
+        <source>Entry %1: the leader has counted %2 of %3 old and %4 of %5 new voters.</source>
+        <translation>条目 %1：领导者已计入 %3 个旧投票成员中的 %2 个、%5 个新投票成员中的 %4 个。</translation>
     </message>
 </context>
 </TS>

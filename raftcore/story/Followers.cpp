@@ -151,12 +151,10 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
         checkCaughtUp(telling);
     // Under a load, a slow follower can need one snapshot after the other.
     if (constexpr std::size_t kMostTold = 2; installed && repair.isBehind && ++repair.installed <= kMostTold)
-        telling.tellOfHost(
-            StoryKind::snapshot,
-            isSecond ? QT_TRANSLATE_NOOP("text", "%1 installs a newer snapshot, up to entry %2.")
-                     : QT_TRANSLATE_NOOP(
-                           "text", "%1 installs the snapshot up to entry %2, and still lacks what came after it."),
-            {number(installed->values[0])});
+        telling.tellOfHost(StoryKind::snapshot,
+                           isSecond ? QT_TRANSLATE_NOOP("text", "%1 installs a newer snapshot, up to entry %2.")
+                                    : kInstallsSnapshot,
+                           {number(installed->values[0])});
 }
 
 /// Without this step, a second read would give another answer for no reason.

@@ -285,9 +285,9 @@ void Members::followCommits(const Telling& telling) {
                          serversWith(0, gone));
         if (!next->outgoing.empty() || hasSameVoters)
             continue;
-        Text text =
-            counted(next->voters.size(), QT_TRANSLATE_NOOP("text", "The change is committed: %1 is the only voter."),
-                    kChangeCommitted, {serverNames(next->voters, telling.cluster)});
+        Text text = counted(next->voters.size(),
+                            QT_TRANSLATE_NOOP("text", "The change of members is committed: %1 is the only voter."),
+                            kChangeCommitted, {serverNames(next->voters, telling.cluster)});
         // A leader that has removed itself is said to step down.
         const bool isOnlyLeader =
             telling.reason(Reason::leaderRemoved) && gone.size() == 1 && gone.contains(telling.host->id());

@@ -79,6 +79,8 @@ inline constexpr const char* kNeedsOwnEntry =
     QT_TRANSLATE_NOOP("text", "%1 can commit it only together with an entry of its own term.");
 inline constexpr const char* kOneRejoins = QT_TRANSLATE_NOOP("text", "%1 is back with the others.");
 inline constexpr const char* kSeveralRejoin = QT_TRANSLATE_NOOP("text", "%1 are back with the others.");
+inline constexpr const char* kInstallsSnapshot =
+    QT_TRANSLATE_NOOP("text", "%1 installs the snapshot up to entry %2, and still lacks what came after it.");
 inline constexpr const char* kGoesDown = QT_TRANSLATE_NOOP("text", "%1 goes down.");
 inline constexpr const char* kHeartbeatsGoOn =
     QT_TRANSLATE_NOOP("text", "Its heartbeats still reach the others, so they begin no election.");
@@ -210,7 +212,7 @@ inline constexpr const char* kSwapFindsOther =
     QT_TRANSLATE_NOOP("text", "%1 fails and changes nothing: it expects %5, but %2 is %3.");
 inline constexpr const char* kStepsDown = QT_TRANSLATE_NOOP("text", "%1 steps down.");
 inline constexpr const char* kWaitsForNewEntry = QT_TRANSLATE_NOOP(
-    "text", "A majority now holds %1, but it is from an earlier term, so its commit waits for a new entry.");
+    "text", "A majority holds %1, but it is from an earlier term, so its commit waits for a new entry.");
 inline constexpr const char* kAbsentVoteCounts =
     QT_TRANSLATE_NOOP("text", "A vote counts even if its server has crashed since.");
 inline constexpr const char* kReadMisses =

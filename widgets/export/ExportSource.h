@@ -88,6 +88,8 @@ public:
     [[nodiscard]] bool mixesStory() const { return settings_.followsTicks && scenario_.story.besideCaptions; }
     /// False if only an author's captions are shown.
     [[nodiscard]] bool tellsOwnStory() const { return mixesStory() || ownCaptions_.empty(); }
+    /// Whether each server shows the value that it has applied.
+    [[nodiscard]] bool isAboutValues() const;
     [[nodiscard]] std::optional<bool> tickAt(const raft::Moment& moment) const;
     /// From now on, pictures of these moments have the steps' texts, and show what they are about.
     void setSteps(ExportedSteps steps);
@@ -156,7 +158,6 @@ private:
     [[nodiscard]] bool showsStory() const {
         return settings_.endsOnOutcome && settings_.followsTicks && tellsOwnStory();
     }
-    [[nodiscard]] bool isAboutValues() const;
     /// Whether a log of the exported span is too long for the ring, while rows have room for it.
     [[nodiscard]] bool suitsRows() const;
     raft::Expected<raft::EventIndex> find(const char* option, const std::optional<ExportPlace>& place,

@@ -158,6 +158,25 @@ void endOnValue(Story& story, const raft::BranchHistory& history) {
     story.pop_back();
 }
 
+/// In the picture of a commit, the followers still show the old value. Beside "lock is now bob", they would seem to
+/// disagree, so the story ends when they have applied it too.
+void endOnAppliedValues(Story& story, const raft::Cluster& end) {
+    if (story.empty() || story.back().kind != raft::StoryKind::committed || story.back().commands.empty() ||
+        story.back().event + 1 >= end.eventCount())
+        return;
+    const auto hasApplied = [index = story.back().commands.back().index](const raft::Host& host) {
+        return !host.stopped && host.server.state().lastApplied >= index;
+    };
+    if (raft::Text standing = raft::story::standingOf(end);
+        !standing.empty() && std::ranges::count_if(end.hosts(), hasApplied) > 1)
+        story.push_back({end.eventCount() - 1, end.now(), raft::StoryKind::standing, std::move(standing)});
+}
+
+bool endsAfterCommit(const Story& story) {
+    return story.size() > 1 && story.back().kind == raft::StoryKind::standing &&
+           story[story.size() - 2].kind == raft::StoryKind::committed;
+}
+
 /// Whether a server has refused the first command of this step, which is one of `story`.
 bool wasRefusedBefore(const raft::StoryStep& step, const Story& story) {
     const std::string command = step.commands.front().entry.command()->text();
@@ -229,6 +248,9 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     const bool proposes = steps.empty() || source.mixesStory();
     const raft::EventIndex turn = turningPointOf(story, source.timeline(), branch);
     std::set<raft::EventIndex> kept{turn};
+    // A video goes on by itself until the followers have heard of the commit.
+    if (use != StepsFor::video && source.isAboutValues() && endsAfterCommit(story))
+        kept.insert(story.back().event);
     raft::shorten(story, kMostListed, kept);
     Story proposed =
         proposalOf(story, static_cast<std::size_t>(std::lround(kUsualSteps * sizeOfScene(source, branch))), kept);
@@ -332,6 +354,8 @@ raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProg
             return cancelled();
         raft::story::nameStopsNeutrally(story);
         raft::endOnStanding(story, end);
+        if (source.isAboutValues())
+            endOnAppliedValues(story, end);
         if (const raft::Text lasted = raft::whatHasLasted(story, end);
             !lasted.empty() && raft::brokenIn(timeline, branch.id, to).empty())
             raft::addSentences(story.back().text, lasted);

@@ -144,21 +144,16 @@ static std::vector<std::pair<scene::Id, std::string>> textsOn(const scene::Sheet
     return texts;
 }
 
-/// Adds the commands of which this panel shows only the value, by what it shows of them: "=40" for "leases=40".
-static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& cluster,
-                             std::map<std::string, std::set<std::string>>& commands) {
-    std::set<std::string> shown;
-    for (const auto& [id, text] : textsOn(panel))
-        shown.insert(text);
-    for (const raft::Host& host : cluster.hosts()) {
-        const raft::Log& log = host.server.state().persistent.log;
-        for (raft::Index index = log.lastIndex(); log.has(index); --index) {
-            const std::string command = scene::shortCommand(log.at(index));
-            if (const std::string value =
-                    command.substr(std::min({command.find('='), command.find("→"), command.size()}));
-                !value.empty() && (shown.contains(value) || shown.contains("…" + value)))
-                commands[value].insert(command);
-        }
+/// Adds the writes of which this panel shows only a part, such as "…=40" for "leases=40".
+static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& cluster, std::set<std::string>& commands) {
+    for (const auto& [id, text] : textsOn(panel)) {
+        const raft::Host* host = id.subject == scene::Subject::entry ? cluster.findHost(id.server) : nullptr;
+        const bool isPart = text.contains("…") || text.starts_with('=') || text.starts_with("→");
+        if (!host || !isPart || !host->server.state().persistent.log.has(id.number))
+            continue;
+        if (std::string command = scene::shortCommand(host->server.state().persistent.log.at(id.number));
+            !command.empty())
+            commands.insert(std::move(command));
     }
 }
 
@@ -209,13 +204,11 @@ static std::size_t arrangeLowest(scene::SheetLook& look, ExportSource& source, c
 /// A note below a figure explains at most this many entries.
 static constexpr std::size_t kMostExplained = 8;
 
-static raft::Text noteOfShortCommands(const std::map<std::string, std::set<std::string>>& commands) {
-    std::vector<std::string> named;
-    for (const auto& [value, whole] : commands)
-        named.insert(named.end(), whole.begin(), whole.end());
-    if (named.empty() || named.size() > kMostExplained)
+static raft::Text noteOfShortCommands(const std::set<std::string>& commands) {
+    if (commands.empty() || commands.size() > kMostExplained)
         return {};
-    return {QT_TRANSLATE_NOOP("text", "Narrow entries show only the value of a command: %1."), {raft::listOf(named)}};
+    return {QT_TRANSLATE_NOOP("text", "Narrow entries show only a part of these commands: %1."),
+            {raft::listOf(commands)}};
 }
 
 /// By index and term.
@@ -279,7 +272,7 @@ public:
     }
 
 private:
-    std::map<std::string, std::set<std::string>> shortCommands_;
+    std::set<std::string> shortCommands_;
     ExplainedEntries configurations_;
     std::set<std::string> mistakes_;
 };

@@ -139,15 +139,6 @@ private:
     }
 
     void addPicture(const raft::StoryStep& step) {
-        // Before "The change is committed", a command would be taken for that change. It waits for the next picture.
-        Missing later;
-        if (step.text.source == raft::story::kChangeCommitted && step.commands.empty() && &step != &story_.back() &&
-            use_ != StepsFor::video && std::ranges::count(missing_, Kind::action, &raft::StoryStep::kind) == 0 &&
-            std::ranges::count(missing_, Kind::committed, &raft::StoryStep::kind) == 0) {
-            const auto isArrival = [](const raft::StoryStep* each) { return each->kind == Kind::command; };
-            std::ranges::copy_if(missing_, std::back_inserter(later), isArrival);
-            std::erase_if(missing_, isArrival);
-        }
         Missing named = worthNaming(missing_, step);
         // An author's text may replace what was said of the way there, but an action is added unless it has that.
         const auto isCovered = [&](const raft::StoryStep* each) {
@@ -167,7 +158,7 @@ private:
             proposeInPassing(named, step);
         else if (!named.empty())
             beginWith(named, step);
-        missing_ = std::move(later);
+        missing_.clear();
     }
 
     void beginWith(Missing named, const raft::StoryStep& step) {
@@ -196,9 +187,10 @@ private:
         });
         for (const raft::StoryStep* each : named) {
             if (joint != named.end() && (each == joint[0] || each == joint[1]))
-                raft::addSentences(text, each == joint[0]
-                                             ? QT_TRANSLATE_NOOP("text", "A joint configuration gets both majorities.")
-                                             : raft::Text());
+                raft::addSentences(
+                    text, each == joint[0]
+                              ? QT_TRANSLATE_NOOP("text", "A joint configuration gets an old and a new majority.")
+                              : raft::Text());
             else if (listing(*each).isCaption)
                 said = raft::sideBySide(raft::sideBySide(said, pictureWords().say(std::exchange(text, {}))),
                                         listing(*each).text);

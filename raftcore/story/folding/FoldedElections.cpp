@@ -52,6 +52,23 @@ static bool hasTimeoutByHand(StepRun steps) {
            (steps[first - 1].text.source == kTimerRunsOut || steps[first - 1].text.source == kTimersAligned);
 }
 
+void tellRepeatedRefusals(Steps& steps) {
+    for (auto step = steps.begin(); step != steps.end(); ++step) {
+        if (!isRefusedForItsLog(*step))
+            continue;
+        const auto end = std::find_if(std::next(step), steps.end(), [](const StoryStep& each) {
+            return each.kind == StoryKind::leader || each.isAction();
+        });
+        const ServerId refused = step->servers.front();
+        const auto triesAgain = [refused](const StoryStep& each) {
+            return each.kind == StoryKind::election && each.servers.front() == refused;
+        };
+        if (end != steps.end() && end->kind == StoryKind::leader && end->servers.front() != refused &&
+            std::any_of(std::next(step), end, triesAgain))
+            addSentences(step->text, kFailsAgain);
+    }
+}
+
 /// The position of the first read that is stale, or is made in a partition. The number of steps if there is none.
 static std::size_t firstTellingRead(const Steps& steps) {
     bool isSplit = false;

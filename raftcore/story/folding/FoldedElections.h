@@ -10,9 +10,12 @@
 namespace raft::story {
 
 inline constexpr const char* kAsksAgain = QT_TRANSLATE_NOOP("text", "%1 tries again, in term %2.");
+inline constexpr const char* kFailsAgain = QT_TRANSLATE_NOOP("text", "Its next attempt fails too.");
 
 /// True if a story has few elections, and nothing else happens.
 bool isAboutElections(const Steps& steps);
+/// The later attempts of a refused candidate get no steps, but they explain the term of the winner.
+void tellRepeatedRefusals(Steps& steps);
 /// Leaves out the attempts that led to a leader. Those stay that somebody has caused, or that fail because of a log.
 Steps withoutAttempts(const Steps& steps);
 /// Before several actions, the first election only sets the scene, even if later ones are the subject.

@@ -554,6 +554,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     keepFewBlockades(steps);
     awaitCopies(steps, isPinned);
     answerAtCommit(steps);
+    tellRepeatedRefusals(steps);
     const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
     if (!std::all_of(steps.begin(), steps.end(), isMinor))
         std::erase_if(steps, isMinor);

@@ -134,6 +134,8 @@ static Text withoutTimeout(const StoryStep& step) {
 StoryStep forVideo(StoryStep step) {
     // Nothing moves while it is read.
     std::erase(step.text.next, Text(kLearnCommitsAgain));
+    // The words on the way to the victory say so.
+    std::erase(step.text.next, Text(kFailsAgain));
     if (step.kind == Kind::leader || isVictory(step.text) || isRefusedForItsLog(step) ||
         step.text.source == kTimesOutAndDeposes) {
         step.text = withoutTimeout(step);
@@ -253,8 +255,9 @@ Text shortestTextOf(const StoryStep& step) {
     if (text.source == kEndsJoint)
         return says(step.text, kLeadsWithoutVote)
                    ? step.text
-                   : Text(QT_TRANSLATE_NOOP("text", "With both majorities, %1 appends the new configuration."),
-                          text.arguments);
+                   : Text(
+                         QT_TRANSLATE_NOOP("text", "With an old and a new majority, %1 appends the new configuration."),
+                         text.arguments);
     if (step.kind == Kind::leader) {
         // The victory can follow a timeout by hand, or the old leader's stepping down.
         shortenVictory(text);
@@ -373,6 +376,9 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         return briefTextOf(step);
     if (isAlone && tellsSendingAndCommit(step))
         return firstSentenceOf(step.text);
+    // In the next picture, it may lack nothing any more.
+    if (step.text.source == kInstallsSnapshot)
+        return {QT_TRANSLATE_NOOP("text", "%1 installs the snapshot up to entry %2."), step.text.arguments};
     // The commit would name the last of its commands again.
     if (step.text.source == kHasCaughtUp && next.kind == Kind::committed && !step.commands.empty() &&
         std::ranges::contains(next.commands, step.commands.back()))

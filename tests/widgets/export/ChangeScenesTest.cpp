@@ -151,4 +151,23 @@ TEST_F(ChangeScenes, AVideoThatIsShortOfTimeSaysTheRequestOnce) {
     EXPECT_EQ(std::ranges::count_if(told, tellsRequest), 1) << raft::listOf(told, "\n");
 }
 
+TEST_F(ChangeScenes, ACommandThatFitsInNoWayIsCutAndNamedBelowTheFigure) {
+    act(write(300, "lock=worker-7") + ", " + stop(400, 1) + ", " + add(500, 4) +
+            R"(, {"at": 700, "do": "removeServer", "server": 1}, )" + write(710, "get lock"),
+        130, 3, kJoint);
+    const Texts words = wordsOfFigure();
+    EXPECT_GT(std::ranges::count(words, "lock="), 0);
+    EXPECT_TRUE(has(words, "only a part of these commands: lock=worker-7.")) << raft::listOf(words, "\n");
+}
+
+TEST_F(ChangeScenes, AWriteIsNotToldAfterItsLeaderHasSteppedDown) {
+    act(write(295, "x=7") + R"(, {"at": 374, "do": "addServer", "server": 4},
+        {"at": 543, "do": "changeConfiguration", "voters": [1, 2, 4], "method": "joint"}, )" +
+            write(570, "x=9") + ", " + write(900, "y=2"),
+        140, 3, kJoint);
+    const std::string told = raft::listOf(texts(StepsFor::figure), "\n");
+    ASSERT_TRUE(told.contains("steps down")) << told;
+    EXPECT_LT(told.find("sends x=9 to S3"), told.find("steps down")) << told;
+}
+
 } // namespace raftarium

@@ -263,7 +263,7 @@ TEST_F(StepsOfExports, AFigureSpellsOutTheCommandsOfNarrowEntries) {
     const Texts written = wordsOfFigure();
 
     EXPECT_GT(std::ranges::count(written, "…=1"), 0);
-    EXPECT_TRUE(has(written, "only the value of a command: partitions=1, partitions=2"));
+    EXPECT_TRUE(has(written, "only a part of these commands: partitions=1, partitions=2"));
 }
 
 TEST_F(StepsOfExports, AFigureOfAReadHasRoomForTheValues) {
@@ -290,14 +290,14 @@ TEST_F(StepsOfExports, TheEndOfAJointPhaseIsToldOnce) {
              .value());
 
     const auto isEnd = [](const scene::SheetText& each) { return has({each.main}, "appends the new one."); };
-    EXPECT_TRUE(has(texts(), "Both majorities have committed the joint configuration"));
+    EXPECT_TRUE(has(texts(), "An old and a new majority have committed the joint configuration"));
     EXPECT_FALSE(has(texts(), "S2 is stopped")) << "it is removed";
     EXPECT_EQ(std::ranges::count_if(gif().texts, isEnd), 1);
 
     settings_.videoContent = VideoContent::story;
     settings_.length = 22;
     open(run_);
-    EXPECT_TRUE(has(textsOfGif(), "The change is committed")) << "that stays if time is short";
+    EXPECT_TRUE(has(textsOfGif(), "The change of members is committed")) << "that stays if time is short";
 }
 
 TEST_F(StepsOfExports, FaultsOfTwoKindsGetATitleThatNamesBoth) {

@@ -161,7 +161,7 @@ TEST_F(GestureScenes, ACandidateThatIsRefusedOnPurposeIsInTheTitle) {
 TEST_F(GestureScenes, ALongSceneTakesNoExtraTimeForAsides) {
     actOutdatedCandidate();
     const scene::VideoScript video = gif();
-    EXPECT_LE(static_cast<int>(video.frames.size()), 44 * formatOf("a.gif")->rate);
+    EXPECT_LE(static_cast<int>(video.frames.size()), 45 * formatOf("a.gif")->rate);
     EXPECT_TRUE(has(textsOfGif(), "the log of S1 is less up to date")) << raft::listOf(textsOfGif(), "\n");
 }
 

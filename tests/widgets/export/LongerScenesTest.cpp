@@ -347,7 +347,7 @@ TEST_F(LongerScenes, AnOldEntryOnAMajorityIsSaidToWaitEvenIfANewOneComesSoon) {
            {"event": 57, "time": 351380, "do": "submit", "server": "leader", "command": "set ship yes"})",
         80, 5);
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
-        EXPECT_TRUE(has(told, "A majority now holds paid=yes, but it is from an earlier term"));
+        EXPECT_TRUE(has(told, "A majority holds paid=yes, but it is from an earlier term"));
         EXPECT_FALSE(has(told, "it got paid=yes and ship=yes")) << "the last server of that repair is no news";
     }
 }

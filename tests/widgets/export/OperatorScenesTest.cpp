@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/history/scenario/Recording.h"
 #include "tests/widgets/export/ActedScenes.h"
 
 // Scenes of people who run a cluster: they stop servers for a while, and try what clients get.
@@ -148,6 +149,43 @@ TEST_F(OperatorScenes, ALeaderThatIsElectedAgainIsNoNewSourceOfItsOwnEntries) {
 TEST_F(OperatorScenes, AReadThatIsSentToTheLeaderNeedsNoFurtherReason) {
     act(write(300, "x=1") + R"(, {"at": 400, "do": "submit", "server": 1, "command": "get x"})", 40);
     EXPECT_TRUE(stepWith("get x").text.ends_with("sends the client to S3.")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(OperatorScenes, AStoryWithValuesEndsWhenTheFollowersHaveThem) {
+    act(write(300, "lock=ann") + R"(, {"at": 400, "do": "stop", "server": 1}, )" + write(500, "cas lock ann bob"), 90);
+    for (const StepsFor use : {StepsFor::slides, StepsFor::figure})
+        EXPECT_EQ(history().stateAfter(steps(use).back().moment.events).server(2).lastApplied, 2U)
+            << raft::listOf(texts(use), "\n");
+}
+
+TEST_F(OperatorScenes, AVideoHasNoSentenceOfAStuckWriteThatItsAuthorHasReplaced) {
+    act(R"({"at": 300, "do": "partition", "groups": [[2, 3]]}, )" + write(310, "x=1"), 60, 5);
+    ASSERT_TRUE(has(textsOfGif(), "A client sends x=1"));
+    raft::Scenario captioned = run_;
+    captioned.bookmarks = {{"main", stepWith("A client sends x=1").moment.events, "Bob asks in vain."}};
+    open(raft::withStory(captioned, {true}));
+    const std::set<std::string> shown = textsWhile([](const raft::Cluster& /*cluster*/) { return true; });
+    EXPECT_TRUE(shown.contains("Bob asks in vain."));
+    EXPECT_FALSE(has({shown.begin(), shown.end()}, "A client sends")) << raft::listOf(shown, "\n");
+}
+
+TEST_F(OperatorScenes, ACandidateThatIsRefusedTwiceIsSaidToBe) {
+    act(R"({"event": 28, "time": 409751, "do": "stop", "server": 1}, {"do": "submit", "server": 3, "command": "x=1"},
+           {"event": 45, "time": 544682, "do": "stop", "server": 3}, {"do": "restart", "server": 1},
+           {"do": "timeout", "server": 1})",
+        70);
+    EXPECT_TRUE(stepWith("gets no vote").text.ends_with("Its next attempt fails too.")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(textsOfGif(), "An attempt by S1 has failed. S2 asks for votes in term 4."))
+        << raft::listOf(textsOfGif(), "\n");
+}
+
+TEST_F(OperatorScenes, APanelDoesNotSayThatAServerLacksWhatItShowsInItsLog) {
+    act(write(346, "room=101") + R"(, {"at": 451, "do": "stop", "server": 1}, )" + write(452, "room=204") + ", " +
+            write(508, "exam=fri") + R"(, {"at": 591, "do": "snapshot", "server": 3}, )" + write(643, "room=305") +
+            R"(, {"at": 747, "do": "restart", "server": 1})",
+        110, 3, R"({"snapshots": {"everyEntries": 0}})");
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S1 installs the snapshot up to entry 3. It has caught up"))
+        << raft::listOf(texts(StepsFor::figure), "\n");
 }
 
 } // namespace raftarium

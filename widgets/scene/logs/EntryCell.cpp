@@ -111,19 +111,21 @@ static std::string fittingWords(std::string_view words, double room, Font font, 
     return room < kLeastCut * font.size ? std::string() : elided(measure, words, font, room + 0.01);
 }
 
-/// Writes a key above its value, or a first word above the rest. Returns whether both had room.
-static bool writeInTwoLines(Sketch& sketch, const Rect& cell, std::string_view words, Font font, Color ink) {
+/// Writes a key above its value, or a first word above the rest, and returns whether it has. Lines that are too long
+/// are cut if `mayCut`, and otherwise nothing is written.
+static bool writeInTwoLines(Sketch& sketch, const Rect& cell, std::string_view words, Font font, Color ink,
+                            bool mayCut) {
     const std::size_t sign = words.find_first_of("= ");
     if (sign == std::string_view::npos || cell.height < 2.3 * font.size)
         return false;
     const std::string first(words.substr(0, words[sign] == '=' ? sign + 1 : sign));
     const std::string second(words.substr(sign + 1));
-    if (std::max(sketch.measure().width(first, font), sketch.measure().width(second, font)) >
-        cell.width - kCellPadding / 2)
+    const double room = cell.width - kCellPadding / 2;
+    if (!mayCut && std::max(sketch.measure().width(first, font), sketch.measure().width(second, font)) > room)
         return false;
     const Point half{0, 0.56 * font.size};
-    sketch.centeredText(cell.center() - half, first, font, ink);
-    sketch.centeredText(cell.center() + half, second, font, ink);
+    sketch.centeredText(cell.center() - half, elided(sketch.measure(), first, font, room), font, ink);
+    sketch.centeredText(cell.center() + half, elided(sketch.measure(), second, font, room), font, ink);
     return true;
 }
 
@@ -135,7 +137,7 @@ static bool writeTermAndTwoLines(Sketch& sketch, const Rect& cell, const std::st
         return false;
     const Font bold{font.size, Weight::bold};
     const double field = term.empty() ? 0 : sketch.measure().width(term, bold) + kFieldGap;
-    if (!writeInTwoLines(sketch, {cell.x + field, cell.y, cell.width - field, cell.height}, words, font, ink))
+    if (!writeInTwoLines(sketch, {cell.x + field, cell.y, cell.width - field, cell.height}, words, font, ink, false))
         return false;
     if (!term.empty()) {
         sketch.centeredText({cell.x + field / 2 + 1, cell.center().y}, term, bold, ink);
@@ -157,6 +159,10 @@ static void writeCell(Sketch& sketch, const Rect& cell, raft::Term number, std::
     const std::string shown = fittingWords(words, room, fonts.commandFont(), measure);
     if (fonts.command > 0 && shown != words &&
         writeTermAndTwoLines(sketch, cell, term, words, fonts.commandFont(), ink))
+        return;
+    // Without its term, the cell would be blank, or its bare value would be taken for that of the key beside it.
+    if (term.empty() && (shown.empty() || shown.starts_with('=')) && fonts.command > 0 &&
+        writeInTwoLines(sketch, cell, words, fonts.commandFont(), ink, true))
         return;
     Point termAt = cell.center();
     Point wordsAt = cell.center();

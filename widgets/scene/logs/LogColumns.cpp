@@ -65,6 +65,9 @@ public:
         besideCommand_ = height < fonts_.twoLines() ? cellWidth(highest, ".", height, fonts_, measure) : 0.7 * text;
         if (kept_.command > 0)
             widest = std::max(widest, kept_.command * fonts_.command + besideCommand_);
+        // The words of a story can be longer than the command: "get x" for "x?".
+        if (isOfStory_ && !kept_.commands.empty())
+            widest = std::max(widest, std::ranges::max(kept_.commands) * fonts_.command + besideCommand_);
         digits_ = measure.width(std::to_string(highest), {small_, Weight::bold});
         least_ = digits_ + 9 * geometry.texts.unit;
         usual_ = std::max({least_, height * 1.3, 34 * geometry.texts.unit});

@@ -28,7 +28,7 @@ const std::vector<FigureItem> kFigureSamples{
     {&Samples::paused, QT_TRANSLATE_NOOP("text", "paused"), 24},
     {&Samples::learner, QT_TRANSLATE_NOOP("text", "learner, without a vote")},
     {&Samples::removed, QT_TRANSLATE_NOOP("text", "not a member"), 24},
-    {&Samples::witness, QT_TRANSLATE_NOOP("text", "involved in the broken property"), 24},
+    {&Samples::witness, QT_TRANSLATE_NOOP("text", "where a guarantee is broken"), 24},
     {Badge{BadgeKind::clock, {}}, QT_TRANSLATE_NOOP("text", "speed of the clock")},
     {Badge{BadgeKind::slowDisk, {}}, QT_TRANSLATE_NOOP("text", "slow disk")},
     {Badge{BadgeKind::fullDisk, {}}, QT_TRANSLATE_NOOP("text", "full disk")},

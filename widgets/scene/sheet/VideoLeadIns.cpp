@@ -151,9 +151,8 @@ static raft::Text textOfRound(const raft::BranchHistory& history, const Round& r
     const std::vector<std::string> words{raft::story::serverNames(round.candidates, history.stateAfter(round.last + 1)),
                                          raft::number(term)};
     if (term > 0)
-        return raft::story::counted(round.candidates.size(),
-                                    QT_TRANSLATE_NOOP("text", "In a later round, %1 asks for votes in term %2."),
-                                    QT_TRANSLATE_NOOP("text", "In a later round, %1 compete in term %2."), words);
+        return raft::story::counted(round.candidates.size(), raft::story::kAsksForVotes,
+                                    QT_TRANSLATE_NOOP("text", "%1 compete in term %2."), words);
     const bool isEarly = history.actionAt(round.first) &&
                          history.stateAfter(round.first).timing().electionTimers == raft::TimerMode::automatic;
     return raft::story::counted(round.candidates.size(),
@@ -178,26 +177,7 @@ static std::optional<raft::EventIndex> preVoteBefore(const raft::BranchHistory& 
     return isSo ? std::optional(record.index) : std::nullopt;
 }
 
-/// Tells the first round and the last. The first is an aside, unless it makes a leader step down.
-static LeadIns textsOfRounds(const raft::BranchHistory& history, const std::map<raft::Term, Round>& rounds,
-                             raft::EventIndex from, bool deposes, const Words& words) {
-    const auto isEarlier = [](const auto& a, const auto& b) { return a.second.first < b.second.first; };
-    const Round& first = std::min_element(rounds.begin(), rounds.end(), isEarlier)->second;
-    const auto& [term, last] = *rounds.rbegin();
-    LeadIns texts{{first.first + 1, words.say(textOfRound(history, first, 0))}};
-    if (const auto timeout = preVoteBefore(history, first.first, from); timeout && first.candidates.size() == 1)
-        texts = {{*timeout + 1,
-                  words.say({QT_TRANSLATE_NOOP("text", "%1 times out. After a pre-vote, it asks for votes."),
-                             {raft::story::serverNames(first.candidates, history.stateAfter(first.last + 1))}})}};
-    if (const std::string later = words.say(textOfRound(history, last, term));
-        &last != &first && later != texts.front().text) {
-        texts.front().isAside = !deposes;
-        texts.push_back({last.first + 1, later});
-    }
-    return texts;
-}
-
-/// The elections from `from` on, before `end`, of candidates that reach the others but cannot win. A video passes over
+/// The elections from `from` on, before `end`, that have reached the others and had no winner. A video can pass over
 /// them, and the terms that they raise would change without a cause.
 static raft::Text textOfVainAttempts(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex end) {
     raft::ServerSet candidates;
@@ -216,6 +196,26 @@ static raft::Text textOfVainAttempts(const raft::BranchHistory& history, raft::E
                                 {raft::story::serverNames(candidates, history.stateAfter(end))});
 }
 
+/// Tells the first round and the last. The first is an aside, unless it makes a leader step down.
+static LeadIns textsOfRounds(const raft::BranchHistory& history, const std::map<raft::Term, Round>& rounds,
+                             raft::EventIndex from, bool deposes, const Words& words) {
+    const auto isEarlier = [](const auto& a, const auto& b) { return a.second.first < b.second.first; };
+    const Round& first = std::min_element(rounds.begin(), rounds.end(), isEarlier)->second;
+    const auto& [term, last] = *rounds.rbegin();
+    LeadIns texts{{first.first + 1, words.say(textOfRound(history, first, 0))}};
+    if (const auto timeout = preVoteBefore(history, first.first, from); timeout && first.candidates.size() == 1)
+        texts = {{*timeout + 1,
+                  words.say({QT_TRANSLATE_NOOP("text", "%1 times out. After a pre-vote, it asks for votes."),
+                             {raft::story::serverNames(first.candidates, history.stateAfter(first.last + 1))}})}};
+    if (const std::string later = words.say(textOfRound(history, last, term));
+        &last != &first && later != texts.front().text) {
+        texts.front().isAside = !deposes;
+        const raft::Text failures = textOfVainAttempts(history, first.first, last.first);
+        texts.push_back({last.first + 1, raft::sideBySide(words.say(failures), later)});
+    }
+    return texts;
+}
+
 /// A rejection that deposes a leader is told when it sets out, if the step begins with these words. They are the
 /// first sentence of `kRejectsOldLeader`, in each language.
 static void addRejection(const ScriptStep& step, const raft::EventRecord& stepDown, const raft::BranchHistory& history,
@@ -228,7 +228,8 @@ static void addRejection(const ScriptStep& step, const raft::EventRecord& stepDo
         words.say({QT_TRANSLATE_NOOP("text", "%3 has the higher term %2, and rejects a message from %1."),
                    {then.nameOf(stepDown.server), raft::number(sender->server.state().persistent.currentTerm),
                     then.nameOf(sender->id())}});
-    if (step.text.main.starts_with(text) && (texts.empty() || texts.back().events <= stepDown.cause))
+    const std::string& proposed = step.isReworded ? step.parts.original : step.text.main;
+    if (proposed.starts_with(text) && (texts.empty() || texts.back().events <= stepDown.cause))
         texts.push_back({stepDown.cause + 1, std::move(text)});
 }
 

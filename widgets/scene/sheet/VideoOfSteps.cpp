@@ -209,6 +209,17 @@ private:
         }
     }
 
+    /// Whether an author's text takes the place of these words on the way to its step. One about a commit or a victory
+    /// would not be true yet.
+    [[nodiscard]] bool isReplacedByAuthor(const LeadIn& leadIn, const ScriptStep& step) const {
+        if (!step.isReworded)
+            return false;
+        const bool mustWait = (history_.record(step.events - 1).marks &
+                               (raft::mark::kCommit | raft::mark::kLeader | raft::mark::kAnswer)) != 0;
+        return leadIn.text == step.parts.stepDown || leadIn.text == step.parts.original ||
+               (!mustWait && step.parts.original.starts_with(leadIn.text));
+    }
+
     /// Makes the beats of a step, as far as it is not cut.
     void addBeats(ScriptStep step, const LeadIns& leadIns) {
         std::string& text = step.text.main;
@@ -230,8 +241,7 @@ private:
                 listed = goesOn ? listed : raft::sideBySide(listed, each.brief);
             } else if (each.isAside && step.has(Cut::aside) && !beats_.empty()) {
                 beats_.back().until = std::min(beats_.back().until, each.events - 1);
-            } else if (each.text == text ||
-                       (step.isReworded && (each.text == step.parts.stepDown || each.text == step.parts.original))) {
+            } else if (each.text == text || isReplacedByAuthor(each, step)) {
                 beats_.push_back(
                     {each.events, {text, {}, earlier}, ends_.at(each.events), std::exchange(isShown, true)});
             } else {

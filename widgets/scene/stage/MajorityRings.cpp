@@ -281,7 +281,7 @@ std::string majoritySentence(const StageFacts& facts, const Words& words) {
         return {};
     const JointFact& joint = *facts.joint;
     return words.say(
-        {QT_TRANSLATE_NOOP("text", "So far, %2 of %3 old voters and %4 of %5 new ones have confirmed entry %1."),
+        {QT_TRANSLATE_NOOP("text", "Entry %1: the leader has counted %2 of %3 old and %4 of %5 new voters."),
          {std::to_string(joint.index), std::to_string(agreeingIn(joint.old)), std::to_string(joint.old.size()),
           std::to_string(agreeingIn(joint.next)), std::to_string(joint.next.size())}});
 }

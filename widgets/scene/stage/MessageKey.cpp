@@ -43,7 +43,10 @@ static raft::Text kindOf(const MessageFact& message) {
 MessageKey::MessageKey(const std::vector<MessageFact>& messages, double fontSize, const Canvas& canvas)
     : font_{fontSize, Weight::regular}
     , glyph_(fontSize * kGlyphHeight / kGlyphText) {
-    const auto order = [](const MessageFact& each) { return std::tuple(each.isLost, each.shape, each.isVote); };
+    // Where room is short, the last items are left out. A heartbeat is guessed more easily than a red cross.
+    const auto order = [](const MessageFact& each) {
+        return std::tuple(each.shape == MessageShape::heartbeat && !each.isLost, each.isLost, each.shape, each.isVote);
+    };
     const auto add = [&](const MessageFact& sample) {
         const std::string name = canvas.words.say(kindOf(sample));
         if (std::none_of(items_.begin(), items_.end(), [&](const Item& each) { return each.name == name; }))

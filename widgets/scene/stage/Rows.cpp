@@ -353,7 +353,9 @@ private:
         if (rows_.indexes.width > 0 || !badgesOf(fact, canvas_.words).empty() ||
             (request && request->server == fact.id))
             return;
-        const double left = geometry_.columns > 0 ? endOfLogs() + 2 : geometry_.cells.x + 2;
+        const bool isNewLearner =
+            fact.membership == Membership::learner && frame_.cluster.server(fact.id).persistent.log.lastIndex() == 0;
+        const double left = geometry_.columns > 0 && !isNewLearner ? endOfLogs() + 2 : geometry_.cells.x + 2;
         const double room = canvas_.size.width - left;
         const Font strong{plain_.size, Weight::bold};
         const bool isRoleObvious =
