@@ -31131,10 +31131,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 weiß nicht, dass der Term von %2 vorbei ist.</translation>
     </message>
     <message>
-        <source>The majority needed the slow link to %1.</source>
-        <translation>Die Mehrheit brauchte die langsame Verbindung zu %1.</translation>
-    </message>
-    <message>
         <source>The fast clock of %1 has shortened its timeout.</source>
         <translation>Die schnelle Uhr von %1 hat seinen Timeout verkürzt.</translation>
     </message>
@@ -32224,10 +32220,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Seine Platte hat Term %1 und seine Stimme für %2 behalten.</translation>
     </message>
     <message>
-        <source>The crashed leader had already sent %1 to the new one.</source>
-        <translation>Der abgestürzte Leader hatte %1 schon an den neuen gesendet.</translation>
-    </message>
-    <message>
         <source>Each got %1.</source>
         <translation>Jeder hat %1 bekommen.</translation>
     </message>
@@ -32531,10 +32523,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Auch sein nächster Versuch scheitert.</translation>
     </message>
     <message>
-        <source>With an old and a new majority, %1 appends the new configuration.</source>
-        <translation>Mit einer alten und einer neuen Mehrheit hängt %1 die neue Konfiguration an.</translation>
-    </message>
-    <message>
         <source>%1 installs the snapshot up to entry %2.</source>
         <translation>%1 installiert den Snapshot bis Eintrag %2.</translation>
     </message>
@@ -32573,6 +32561,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Entry %1: the leader has counted %2 of %3 old and %4 of %5 new voters.</source>
         <translation>Eintrag %1: Der Leader hat %2 von %3 alten und %4 von %5 neuen Wählern gezählt.</translation>
+    </message>
+    <message>
+        <source>The new leader holds %1, which was on its way at the crash.</source>
+        <translation>Der neue Leader hat %1, das beim Absturz noch unterwegs war.</translation>
+    </message>
+    <message>
+        <source>The majority had to wait for %1, whose link is slow.</source>
+        <translation>Die Mehrheit musste auf %1 warten, dessen Verbindung langsam ist.</translation>
+    </message>
+    <message>
+        <source>That state is %1.</source>
+        <translation>Dieser Zustand ist %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit without answers.</source>
+        <translation>Ohne Antworten kann %1 nicht committen.</translation>
     </message>
 </context>
 </TS>

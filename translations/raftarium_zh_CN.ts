@@ -31099,10 +31099,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 不知道 %2 的任期已经结束。</translation>
     </message>
     <message>
-        <source>The majority needed the slow link to %1.</source>
-        <translation>多数派需要通往 %1 的慢链路。</translation>
-    </message>
-    <message>
         <source>The fast clock of %1 has shortened its timeout.</source>
         <translation>%1 的时钟走得快，缩短了它的超时。</translation>
     </message>
@@ -32192,10 +32188,6 @@ Click to go to the event that wrote it.</source>
         <translation>它的磁盘保留了任期 %1 和投给 %2 的票。</translation>
     </message>
     <message>
-        <source>The crashed leader had already sent %1 to the new one.</source>
-        <translation>崩溃的领导者此前已把 %1 发给新领导者。</translation>
-    </message>
-    <message>
         <source>Each got %1.</source>
         <translation>它们都收到了 %1。</translation>
     </message>
@@ -32499,10 +32491,6 @@ Click to go to the event that wrote it.</source>
         <translation>它的下一次尝试也失败了。</translation>
     </message>
     <message>
-        <source>With an old and a new majority, %1 appends the new configuration.</source>
-        <translation>得到新旧两个多数派后，%1 追加新配置。</translation>
-    </message>
-    <message>
         <source>%1 installs the snapshot up to entry %2.</source>
         <translation>%1 安装直到条目 %2 的快照。</translation>
     </message>
@@ -32541,6 +32529,22 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Entry %1: the leader has counted %2 of %3 old and %4 of %5 new voters.</source>
         <translation>条目 %1：领导者已计入 %3 个旧投票成员中的 %2 个、%5 个新投票成员中的 %4 个。</translation>
+    </message>
+    <message>
+        <source>The new leader holds %1, which was on its way at the crash.</source>
+        <translation>新领导者持有 %1，它在崩溃时还在途中。</translation>
+    </message>
+    <message>
+        <source>The majority had to wait for %1, whose link is slow.</source>
+        <translation>多数派不得不等待链路较慢的 %1。</translation>
+    </message>
+    <message>
+        <source>That state is %1.</source>
+        <translation>该状态是 %1。</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit without answers.</source>
+        <translation>没有答复，%1 就无法提交。</translation>
     </message>
 </context>
 </TS>

@@ -145,6 +145,10 @@ ClientFacts ClientView::factsOf(const Cluster& cluster, Time time) const {
         if (request.status == RequestStatus::answered && request.command->kind == CommandKind::set &&
             hasChangedSince(request.endedIn, cluster))
             continue;
+        // Its server has the new value by now, and must not seem to be still wrong.
+        if (const Host* host = cluster.findHost(request.server);
+            traced.isOutOfDate && host && host->server.state().lastApplied >= cluster.committed().lastIndex())
+            continue;
         const Time until = request.status == RequestStatus::waiting ? time : request.ended;
         const WriteFate fate = request.status == RequestStatus::unknown ? fateOf(traced, cluster) : WriteFate::open;
         // After a repair, the same question has got a new answer, and the old one would spoil that.

@@ -336,8 +336,8 @@ void Commands::tellUnheard(const Telling& telling, const IndexedEntry& command, 
             !explaining::passes(cluster, MessageKind::appendEntriesReply, host.id(), leader))
             unheard.insert(host.id());
     }
-    // The picture should show an answer that gets lost, if one is still to come.
-    if (!unheard.contains(telling.host->id()) && !unheard.without(open.holders).empty())
+    // The picture should show the entry in each log that it gets to, and an answer that gets lost.
+    if (!unheard.without(open.holders).empty())
         return;
     open.isStuck = false;
     if (isPredictable(cluster) && command.index > cluster.committed().lastIndex() && !unheard.empty() &&
@@ -409,7 +409,7 @@ void Commands::tellLack(const Telling& telling) const {
     const bool cameLate =
         open_.at({held.front().index, held.front().entry.term}).fromCrashed.contains(telling.host->id());
     addSentences(step.text,
-                 {cameLate ? QT_TRANSLATE_NOOP("text", "The crashed leader had already sent %1 to the new one.")
+                 {cameLate ? QT_TRANSLATE_NOOP("text", "The new leader holds %1, which was on its way at the crash.")
                            : QT_TRANSLATE_NOOP("text", "The new leader still holds %1."),
                   {commandNames(held)}});
 }

@@ -40,7 +40,7 @@ Text roleOfSlowLinks(const Telling& telling) {
     if (slow.empty())
         return {};
     if (slow.contains(telling.sender()))
-        return {QT_TRANSLATE_NOOP("text", "The majority needed the slow link to %1."),
+        return {QT_TRANSLATE_NOOP("text", "The majority had to wait for %1, whose link is slow."),
                 {telling.cluster.nameOf(telling.sender())}};
     for (const ServerId id : slow) {
         if (const Progress* peer = telling.state().progressOf(id);

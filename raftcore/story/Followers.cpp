@@ -103,6 +103,19 @@ static Text leftOutOfSnapshotText(const Telling& telling) {
             {commandNames(open), telling.name()}};
 }
 
+/// What a snapshot has kept of the commands that it replaces. Empty if there are no values, or many.
+static Text valuesInSnapshotText(const Host& host) {
+    constexpr std::size_t kMostNamed = 3;
+    constexpr std::size_t kLongestName = 24;
+    if (host.store.keys().size() == 0 || host.store.keys().size() > kMostNamed)
+        return {};
+    std::vector<std::string> values;
+    host.store.keys().forEach([&values](const std::string& key, const std::string& value) {
+        values.push_back(shortened(printable(key), kLongestName) + "=" + shortened(printable(value), kLongestName));
+    });
+    return {QT_TRANSLATE_NOOP("text", "That state is %1."), {enumerated(values)}};
+}
+
 void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>& deleted) {
     const Event& event = telling.event;
     // Whoever drops or delays entries wants to see them sent again, unless a copy is on its way.
@@ -127,6 +140,8 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
                 : QT_TRANSLATE_NOOP("text",
                                     "%1 takes a snapshot of its state, which stands for its log up to entry %2."),
             {number(discards ? telling.state().persistent.log.baseIndex() : lastIncluded)});
+        if (telling.event.action)
+            addSentences(telling.steps.back().text, valuesInSnapshotText(*telling.host));
         addSentences(telling.steps.back().text, leftOutOfSnapshotText(telling));
     }
     followRead(telling);

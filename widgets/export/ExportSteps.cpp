@@ -158,23 +158,37 @@ void endOnValue(Story& story, const raft::BranchHistory& history) {
     story.pop_back();
 }
 
-/// In the picture of a commit, the followers still show the old value. Beside "lock is now bob", they would seem to
-/// disagree, so the story ends when they have applied it too.
-void endOnAppliedValues(Story& story, const raft::Cluster& end) {
-    if (story.empty() || story.back().kind != raft::StoryKind::committed || story.back().commands.empty() ||
-        story.back().event + 1 >= end.eventCount())
-        return;
-    const auto hasApplied = [index = story.back().commands.back().index](const raft::Host& host) {
-        return !host.stopped && host.server.state().lastApplied >= index;
-    };
-    if (raft::Text standing = raft::story::standingOf(end);
-        !standing.empty() && std::ranges::count_if(end.hosts(), hasApplied) > 1)
-        story.push_back({end.eventCount() - 1, end.now(), raft::StoryKind::standing, std::move(standing)});
+/// Whether a server hears only after this step that its commands are committed.
+bool learnCommitsAfter(const raft::StoryStep& step, const raft::BranchHistory& history, const raft::Cluster& end) {
+    if (step.commands.empty())
+        return false;
+    const raft::Cluster then = history.stateAfter(step.event + 1);
+    return std::ranges::any_of(then.hosts(), [&, index = step.commands.back().index](const raft::Host& host) {
+        const raft::Host* later = end.findHost(host.id());
+        return host.server.state().commitIndex < index && later && later->server.state().commitIndex >= index;
+    });
 }
 
-bool endsAfterCommit(const Story& story) {
-    return story.size() > 1 && story.back().kind == raft::StoryKind::standing &&
-           story[story.size() - 2].kind == raft::StoryKind::committed;
+/// In the picture of a commit or a catch-up, servers can still show the old value. Beside "lock is now bob", they would
+/// seem to disagree, so the story ends when they have applied the new one.
+void endOnAppliedValues(Story& story, const raft::BranchHistory& history, const raft::Cluster& end) {
+    using Kind = raft::StoryKind;
+    if (story.empty() || (story.back().kind != Kind::committed && story.back().kind != Kind::caughtUp) ||
+        !learnCommitsAfter(story.back(), history, end))
+        return;
+    if (raft::Text standing = raft::story::standingOf(end); !standing.empty())
+        story.push_back({end.eventCount() - 1, end.now(), Kind::standing, std::move(standing)});
+}
+
+/// Whether only the last step of this story shows the values that the one before it leads to.
+bool needsStandingForValues(const Story& story, StepsFor use, const raft::BranchHistory& history) {
+    if (story.size() < 2 || story.back().kind != raft::StoryKind::standing)
+        return false;
+    const raft::StoryStep& outcome = story[story.size() - 2];
+    // A video goes on by itself until the followers have heard of a commit.
+    return (outcome.kind == raft::StoryKind::caughtUp ||
+            (outcome.kind == raft::StoryKind::committed && use != StepsFor::video)) &&
+           learnCommitsAfter(outcome, history, history.stateAfter(story.back().event + 1));
 }
 
 /// Whether a server has refused the first command of this step, which is one of `story`.
@@ -248,8 +262,9 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     const bool proposes = steps.empty() || source.mixesStory();
     const raft::EventIndex turn = turningPointOf(story, source.timeline(), branch);
     std::set<raft::EventIndex> kept{turn};
-    // A video goes on by itself until the followers have heard of the commit.
-    if (use != StepsFor::video && source.isAboutValues() && endsAfterCommit(story))
+    const bool endsOnValues =
+        source.isAboutValues() && needsStandingForValues(story, use, source.timeline().history(branch));
+    if (endsOnValues)
         kept.insert(story.back().event);
     raft::shorten(story, kMostListed, kept);
     Story proposed =
@@ -309,7 +324,7 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
     }
     if (proposes)
         mentionMissingSteps(source, branch, story, use, steps);
-    if (use == StepsFor::video)
+    if (use == StepsFor::video && !endsOnValues)
         letOutcomeEnd(story, branch, steps);
     std::ranges::stable_sort(steps, {}, [](const ExportedStep& each) { return each.moment.events; });
 }
@@ -355,7 +370,7 @@ raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProg
         raft::story::nameStopsNeutrally(story);
         raft::endOnStanding(story, end);
         if (source.isAboutValues())
-            endOnAppliedValues(story, end);
+            endOnAppliedValues(story, timeline.history(branch.id), end);
         if (const raft::Text lasted = raft::whatHasLasted(story, end);
             !lasted.empty() && raft::brokenIn(timeline, branch.id, to).empty())
             raft::addSentences(story.back().text, lasted);

@@ -141,6 +141,21 @@ void takeBackFalseRescues(Steps& steps) {
     }
 }
 
+void takeBackFalseThreats(Steps& steps) {
+    const auto comesFirst = [](const StoryStep& each) {
+        return each.kind == StoryKind::election || each.kind == StoryKind::action;
+    };
+    for (auto step = steps.begin(); step != steps.end(); ++step) {
+        const auto next = std::find_if(std::next(step), steps.end(), comesFirst);
+        if (next == steps.end() || next->text.source != kCrashes)
+            continue;
+        for (Text& aside : step->text.next) {
+            if (aside.source == kNoLongerHears)
+                aside.source = kOnlyNoLongerHears;
+        }
+    }
+}
+
 Steps withoutRepeatedFailures(const Steps& steps) {
     Steps result;
     ServerSet hopeless;

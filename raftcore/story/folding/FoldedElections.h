@@ -11,6 +11,7 @@ namespace raft::story {
 
 inline constexpr const char* kAsksAgain = QT_TRANSLATE_NOOP("text", "%1 tries again, in term %2.");
 inline constexpr const char* kFailsAgain = QT_TRANSLATE_NOOP("text", "Its next attempt fails too.");
+inline constexpr const char* kOnlyNoLongerHears = QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader.");
 
 /// True if a story has few elections, and nothing else happens.
 bool isAboutElections(const Steps& steps);
@@ -24,6 +25,8 @@ void dropFirstCandidacy(Steps& steps, const IsPinned& isPinned);
 void takeBackFalseDefeats(Steps& steps);
 /// A leader that is back before any timeout is still too late if one comes before its next heartbeat.
 void takeBackFalseRescues(Steps& steps);
+/// A follower that could begin an election is not said to, if a crash comes before that.
+void takeBackFalseThreats(Steps& steps);
 /// The story says after each action who cannot win. Once is enough, until the server has been in a won election.
 Steps withoutRepeatedFailures(const Steps& steps);
 /// A server that was refused before need not be refused again for a term that already has its winner.

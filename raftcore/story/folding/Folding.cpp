@@ -201,6 +201,17 @@ Steps withStuckCommandsAsOne(const Steps& steps) {
     });
 }
 
+/// The picture of its arrival would only suggest that a command does not get through, when it is the answers that
+/// don't.
+Steps withUnheardCommandsAsOne(const Steps& steps, const IsPinned& isPinned) {
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+        const StoryStep& last = run.back();
+        return last.kind == Kind::stuck && last.text.source == kSent && next.text.source == kHeldUnheard &&
+               next.commands == last.commands && !isPinned(last.event);
+    };
+    return mergedRuns(steps, continues, [](StepRun run) { return joined(run, Kind::stuck); });
+}
+
 // ---- Repairs.
 
 /// What each server that catches up in these steps has deleted for that. Empty if it is not the same for all.
@@ -420,6 +431,10 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
             text.source = kBeginsJointInShort;
         if (text.next.size() > 1 && !learnsCommitsLater(StepRun(steps).subspan(i)))
             leaveOutDisk(text);
+        // A count of its servers would make a leader that is still heard sound like one in a minority.
+        if (const auto count = std::ranges::find(text.next, std::string_view(kCannotCommit), &Text::source);
+            count != text.next.end() && says(text, kHeartbeatsGoOn))
+            count->source = QT_TRANSLATE_NOOP("text", "%1 cannot commit without answers.");
         // The open command is the news of such a crash.
         if (says(text, kStillOpen))
             std::erase(text.next, Text(kNobodyLeads));
@@ -562,6 +577,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
         std::erase_if(steps, [&](const StoryStep& each) { return each.kind == Kind::repair && !isPinned(each.event); });
     takeBackFalseDefeats(steps);
     takeBackFalseRescues(steps);
+    takeBackFalseThreats(steps);
     steps = withFailuresAsOne(withoutRepeatedFailures(withoutLateRefusals(steps, isPinned)), end);
     steps = withReceiversAsOne(steps, kVotesForStopped, kSeveralVoteForStopped, end, isPinned);
     steps = withReceiversAsOne(steps, kVoteIsLate, kVotesAreLate, end, isPinned);
@@ -572,7 +588,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);
     steps = withReceiversAsOne(withLaterLeadersAsOne(steps), kLastMessage, kLastMessages, end, isPinned);
-    steps = withoutShortWaits(steps, isPinned);
+    steps = withUnheardCommandsAsOne(withoutShortWaits(steps, isPinned), isPinned);
     steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutRepeatedRepairs(steps, isPinned), end)));
     steps = withOneStepPerEvent(withActionsMerged(withRepairsAsOne(steps, end), end, isPinned));
     tellWaitOnce(steps);

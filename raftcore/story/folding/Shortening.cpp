@@ -284,6 +284,12 @@ static bool commitsBeforeHealing(const Steps& steps, std::size_t position) {
            steps[position + 1].text.source == kHeals;
 }
 
+/// Whether a leader sends its snapshot to the server that has just come back.
+static bool isSnapshotForReturn(const StoryStep& action, const StoryStep& next) {
+    return next.kind == Kind::snapshot && !action.commands.empty() && !action.servers.empty() &&
+           std::ranges::contains(next.servers, action.servers.front());
+}
+
 /// For each of the `shown` steps, those of `all` since the picture before it that its text will have to name.
 static std::vector<Steps> namedBefore(const Steps& shown, const Steps& all) {
     std::vector<Steps> named(shown.size());
@@ -366,7 +372,8 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
             const int crowd = steps[i].kind == Kind::command ? 0 : static_cast<int>(taken[i] + taken[i + 1]);
             const int both = importanceOf(steps[i]) + importanceOf(after) + crowd * importanceOf(Kind::command);
             // A change that is refused is another request, and no outcome of the one before.
-            const bool isItsOutcome = after.isOutcome() && std::ranges::none_of(after.text.next, isChangeRefusal);
+            const bool isItsOutcome = (after.isOutcome() || isSnapshotForReturn(steps[i], after)) &&
+                                      std::ranges::none_of(after.text.next, isChangeRefusal);
             const bool fits = steps[i].kind == Kind::command ? after.kind != Kind::standing
                                                              : steps[i].kind == Kind::action && isItsOutcome;
             if (fits && !kept.contains(steps[i].event) && !joinedTo.contains(after.event) && (!least || both <= *least))

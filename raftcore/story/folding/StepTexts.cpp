@@ -152,8 +152,8 @@ Text sendingOf(const StoryStep& step) {
     if (step.kind == Kind::read && !step.text.next.empty() && step.text.next.front().source == kReadThroughLog)
         return {kAsksThroughLog, step.text.arguments};
     const bool isCopied = !step.text.next.empty() && step.text.next.front().source == kCopiesOnlyTo;
-    const bool isLater =
-        step.text.source == kSent && (step.commands.size() > 1 || isCopied || step.kind == Kind::committed);
+    const bool isLater = step.text.source == kSent && (step.commands.size() > 1 || isCopied ||
+                                                       says(step.text, kHeldUnheard) || step.kind == Kind::committed);
     return tellsSendingAndCommit(step) || isLater ? Text(kSent, step.text.arguments) : Text();
 }
 
@@ -253,11 +253,7 @@ Text shortestTextOf(const StoryStep& step) {
     if (text.source == kOfEarlierTerm)
         return {kWaitsInShort, {commandNames(step.commands, Place::atBeginning)}};
     if (text.source == kEndsJoint)
-        return says(step.text, kLeadsWithoutVote)
-                   ? step.text
-                   : Text(
-                         QT_TRANSLATE_NOOP("text", "With an old and a new majority, %1 appends the new configuration."),
-                         text.arguments);
+        return says(step.text, kLeadsWithoutVote) ? step.text : text;
     if (step.kind == Kind::leader) {
         // The victory can follow a timeout by hand, or the old leader's stepping down.
         shortenVictory(text);
@@ -408,7 +404,7 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         addSentences(text, step.text.next.back());
     // The next sentence is about that election.
     if (!text.next.empty() && text.next.back().source == kNoLongerHears)
-        text.next.back().source = QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader.");
+        text.next.back().source = kOnlyNoLongerHears;
     return text;
 }
 

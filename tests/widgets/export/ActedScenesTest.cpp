@@ -375,7 +375,7 @@ TEST_F(ActedScenes, ACommitSaysWhetherItHasWaitedForASlowLink) {
             R"(, {"at": 600, "do": "stop", "server": 2}, )" + write(700, "x=2"),
         90);
     EXPECT_TRUE(has({stepWith("x=1 to S3, and it is committed").text}, "without waiting for S1."));
-    EXPECT_TRUE(has({stepWith("x=2 to S3, and it is committed").text}, "needed the slow link to S1."));
+    EXPECT_TRUE(has({stepWith("x=2 to S3, and it is committed").text}, "had to wait for S1, whose link is slow."));
 }
 
 TEST_F(ActedScenes, TheCrashOfACandidateSaysWhatItEnds) {

@@ -143,7 +143,7 @@ TEST_F(FaultScenes, ARetriedCompareAndSetIsSaidToFailEverywhere) {
             write(887, "cas lock free A") + ", " + write(1288, "get lock"),
         121);
     expectEverywhere("Entry 3 fails and changes nothing");
-    EXPECT_TRUE(has(texts(), "The crashed leader had already sent")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "which was on its way at the crash")) << raft::listOf(texts(), "\n");
 }
 
 TEST_F(FaultScenes, LeadersThatDeposeEachOtherLeaveAPanelForTheRefusal) {

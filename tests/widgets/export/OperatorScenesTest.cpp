@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/history/scenario/Recording.h"
+#include "raftcore/story/Names.h"
+#include "raftcore/story/folding/StepTexts.h"
 #include "tests/widgets/export/ActedScenes.h"
 
 // Scenes of people who run a cluster: they stop servers for a while, and try what clients get.
@@ -179,13 +181,56 @@ TEST_F(OperatorScenes, ACandidateThatIsRefusedTwiceIsSaidToBe) {
         << raft::listOf(textsOfGif(), "\n");
 }
 
-TEST_F(OperatorScenes, APanelDoesNotSayThatAServerLacksWhatItShowsInItsLog) {
+TEST_F(OperatorScenes, ASnapshotNamesItsValuesAndIsSeenBeforeTheEntriesAfterIt) {
     act(write(346, "room=101") + R"(, {"at": 451, "do": "stop", "server": 1}, )" + write(452, "room=204") + ", " +
             write(508, "exam=fri") + R"(, {"at": 591, "do": "snapshot", "server": 3}, )" + write(643, "room=305") +
             R"(, {"at": 747, "do": "restart", "server": 1})",
         110, 3, R"({"snapshots": {"everyEntries": 0}})");
-    EXPECT_TRUE(has(texts(StepsFor::figure), "S1 installs the snapshot up to entry 3. It has caught up"))
-        << raft::listOf(texts(StepsFor::figure), "\n");
+    EXPECT_TRUE(stepWith("takes a snapshot").text.ends_with("That state is exam=fri and room=204."));
+    const Texts panels = texts(StepsFor::figure);
+    EXPECT_EQ(panels.end()[-2], "S1 installs the snapshot up to entry 3, and still lacks what came after it.");
+}
+
+TEST_F(OperatorScenes, BesideALaterPictureASnapshotIsNotSaidToLeaveAGap) {
+    const raft::StoryStep installed{.kind = raft::StoryKind::snapshot,
+                                    .text = {raft::story::kInstallsSnapshot, {"S1", "3"}}};
+    EXPECT_EQ(raft::mentionOf(installed, {.kind = raft::StoryKind::caughtUp}, true).source,
+              "%1 installs the snapshot up to entry %2.");
+}
+
+TEST_F(OperatorScenes, AfterAStaleReadTheStoryEndsWithTheServerMended) {
+    act(R"({"event": 50, "time": 639688, "do": "submit", "server": "leader", "command": "set db 5"},
+           {"event": 72, "time": 778930, "do": "pause", "server": 3},
+           {"event": 88, "time": 1138764, "do": "submit", "server": "leader", "command": "set db 9"},
+           {"event": 105, "time": 1264527, "do": "resume", "server": 3},
+           {"do": "read", "key": "db", "server": 3, "mode": "local"})",
+        131);
+    expectEverywhere("S2 leads term 2, and db is 9.");
+    const scene::SheetLook look = source_->look({960, 540}, {scene::Part::stage});
+    static_cast<void>(source_->picture(steps().back().moment, look, true));
+    EXPECT_TRUE(source_->maker().frame().witnesses.empty());
+    EXPECT_TRUE(std::ranges::none_of(source_->clientFacts()->requests, &raft::SeenRequest::isOutOfDate));
+}
+
+TEST_F(OperatorScenes, AWriteWhoseAnswersGetLostIsOneStepWithTheEntryInEachLog) {
+    actDeafLeader();
+    const ExportedStep step = stepWith("A client sends x=1");
+    EXPECT_TRUE(step.text.contains("too few answers reach S3")) << step.text;
+    for (const raft::Cluster then = history().stateAfter(step.moment.events); const raft::Host& host : then.hosts())
+        EXPECT_EQ(host.server.state().persistent.log.lastIndex(), 1U);
+}
+
+TEST_F(OperatorScenes, AVideoShowsTheTimeThatAClientWaitsForARepair) {
+    act(R"({"at": 446, "do": "block", "to": 3}, )" + write(447, "x=1") + R"(, {"at": 1000, "do": "unblock"})", 110);
+    const auto isDuringWait = [](const scene::VideoFrame& frame) {
+        return frame.time > 500'000 && frame.time < 990'000;
+    };
+    EXPECT_GE(std::ranges::count_if(gif().frames, isDuringWait), formatOf("a.gif")->rate);
+}
+
+TEST_F(OperatorScenes, AnElectionThatACrashOvertakesIsNotAnnounced) {
+    act(R"({"at": 400, "do": "cut", "from": 2, "to": 3}, {"at": 410, "do": "stop", "server": 3})", 60);
+    EXPECT_TRUE(stepWith("is cut").text.ends_with("S2 no longer hears its leader.")) << raft::listOf(texts(), "\n");
 }
 
 } // namespace raftarium

@@ -173,12 +173,17 @@ void SheetMaker::scrollRows(Size size) {
 /// Removes what this sheet does not show, or what would seem to contradict its text.
 void SheetMaker::leaveOut(Frame& frame) const {
     const raft::EventIndex events = timeline_.moment().events;
-    // An old value is read once. Beside the answer to a later read, the mark would call that one wrong.
+    // An old value is read once. Beside the answer to a later read, the mark would call that one wrong, and after a
+    // catch-up it would call the server still wrong.
     if (const WitnessMark last = frame.witnesses.empty() ? WitnessMark() : frame.witnesses.back();
         frame.options.isRecording && last.index == 0 && last.event < events &&
-        timeline_.history().previous(events, {raft::mark::kAction}) > last.event &&
-        (timeline_.history().record(last.event).marks & raft::mark::kAnswer) != 0)
-        frame.witnesses.clear();
+        (timeline_.history().record(last.event).marks & raft::mark::kAnswer) != 0) {
+        const raft::Host* host = frame.cluster.findHost(last.server);
+        const bool hasCaughtUp = frame.options.isOfStory && host && last.event + 1 < events &&
+                                 host->server.state().lastApplied >= frame.cluster.committed().lastIndex();
+        if (hasCaughtUp || timeline_.history().previous(events, {raft::mark::kAction}) > last.event)
+            frame.witnesses.clear();
+    }
     if (frame.options.isRecording && events > 0 &&
         (timeline_.history().record(events - 1).marks & raft::mark::kCommit) != 0)
         frame.committer = timeline_.history().record(events - 1).server;

@@ -12,6 +12,19 @@ static constexpr double kTimersSeen = 1;
 static constexpr double kTimersWatched = 2.5;
 static constexpr double kMessageSeen = 1;
 
+/// How long it takes that a client waits in vain, in seconds.
+static constexpr double kWaitSeen = 2;
+
+/// Whether a client waits through the quiet period before this event, and the event is a repair.
+static bool isLongWait(const raft::BranchHistory& history, raft::EventIndex event, raft::Time quiet) {
+    constexpr raft::Time kLong = 150'000;
+    if (quiet < kLong || (history.record(event).marks & (raft::mark::kHeal | raft::mark::kStart)) == 0)
+        return false;
+    const raft::Cluster before = history.stateAfter(event);
+    return before.clients().empty() && before.load().rate == 0 && !before.requests().empty() &&
+           before.requests()[before.requests().size() - 1].status == raft::RequestStatus::waiting;
+}
+
 VideoWay::VideoWay(const raft::BranchHistory& history, const std::vector<News>& news, raft::EventIndex from,
                    raft::EventIndex to, Timers timers)
     : end_(to) {
@@ -23,7 +36,8 @@ VideoWay::VideoWay(const raft::BranchHistory& history, const std::vector<News>& 
     for (const News& each : between) {
         const bool isTimeout = (history.record(each.event).marks & raft::mark::kElection) != 0;
         if (each.from > done && (!isTimeout || timers == Timers::skipped))
-            pieces_.push_back({done, each.from, kSkipped});
+            pieces_.push_back(
+                {done, each.from, isLongWait(history, each.event, each.from - done) ? kWaitSeen : kSkipped});
         else if (each.from > done)
             pieces_.push_back({done, each.from, timers == Timers::seen ? kTimersSeen : kTimersWatched, true});
         done = std::max(done, each.from);
