@@ -32578,5 +32578,17 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%1 cannot commit without answers.</source>
         <translation>Ohne Antworten kann %1 nicht committen.</translation>
     </message>
+    <message>
+        <source> stops</source>
+        <translation> Stopps</translation>
+    </message>
+    <message>
+        <source>a stopped server</source>
+        <translation>ein gestoppter Server</translation>
+    </message>
+    <message>
+        <source>Then the earlier change is committed: %1 are the voters.</source>
+        <translation>Dann ist die frühere Änderung committet: %1 sind die Wähler.</translation>
+    </message>
 </context>
 </TS>

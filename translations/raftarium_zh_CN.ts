@@ -32546,5 +32546,17 @@ Click to go to the event that wrote it.</source>
         <source>%1 cannot commit without answers.</source>
         <translation>没有答复，%1 就无法提交。</translation>
     </message>
+    <message>
+        <source> stops</source>
+        <translation> 次停机</translation>
+    </message>
+    <message>
+        <source>a stopped server</source>
+        <translation>一台服务器停机</translation>
+    </message>
+    <message>
+        <source>Then the earlier change is committed: %1 are the voters.</source>
+        <translation>随后，先前的变更已提交：投票成员是 %1。</translation>
+    </message>
 </context>
 </TS>

@@ -107,7 +107,7 @@ static Text leftOutOfSnapshotText(const Telling& telling) {
 static Text valuesInSnapshotText(const Host& host) {
     constexpr std::size_t kMostNamed = 3;
     constexpr std::size_t kLongestName = 24;
-    if (host.store.keys().size() == 0 || host.store.keys().size() > kMostNamed)
+    if (host.store.keys().empty() || host.store.keys().size() > kMostNamed)
         return {};
     std::vector<std::string> values;
     host.store.keys().forEach([&values](const std::string& key, const std::string& value) {

@@ -200,7 +200,11 @@ private:
         }
         if (listing(step).isCaption)
             return raft::sideBySide(pictureWords().say(text), listing(step).text);
-        raft::addSentences(text, raft::afterOtherSentences(raft::briefTextOf(step)));
+        raft::Text own = raft::afterOtherSentences(raft::briefTextOf(step));
+        // Right after its refusal, "the change" would be the one that was refused.
+        if (own.source == raft::story::kChangeCommitted && std::ranges::any_of(text.next, raft::story::isChangeRefusal))
+            own.source = QT_TRANSLATE_NOOP("text", "Then the earlier change is committed: %1 are the voters.");
+        raft::addSentences(text, std::move(own));
         return raft::sideBySide(said, wordsOf(text, step, source_.timeline().history(branch_)));
     }
 

@@ -233,6 +233,20 @@ static void addLaterAttempt(StoryStep& refusal, const StoryStep& stepDown) {
     refusal.text = std::move(text);
 }
 
+/// A leader that hears of a term from a voter names no candidate, so the term would come from nowhere.
+static void addCandidacy(StoryStep& election, const Steps& unfolded) {
+    Text& text = election.text;
+    if (election.kind != StoryKind::leader || text.source != kHearsOfTermFrom)
+        return;
+    // The attempt has the candidate and the term as its arguments.
+    const auto attempt = std::ranges::find_if(unfolded, [&](const StoryStep& each) {
+        return each.text.source == kHearsNoLeader && each.servers.front() == election.servers.front() &&
+               each.text.arguments[1] == text.arguments[1] && each.text.arguments[0] != text.arguments[2];
+    });
+    if (attempt != unfolded.end())
+        addSentences(text, std::exchange(text, firstSentenceOf(attempt->text)));
+}
+
 Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubject) {
     Steps result;
     for (const StoryStep& step : steps) {
@@ -274,6 +288,8 @@ Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubje
         // The picture shows the votes, and not that rejection.
         else if (givesWay && whole.text.source == kRejectsOldLeader)
             whole.text.source = kHearsOfTermFrom;
+        if (givesWay && !isSubject)
+            addCandidacy(whole, unfolded);
         result.resize(first);
         result.push_back(std::move(whole));
     }

@@ -192,9 +192,10 @@ static std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
         // An action about no server in particular, such as healing, undoes the one before it.
         if (lastAction && step.kind != Kind::standing && (step.kind != Kind::action || step.servers.empty()))
             causes[i].insert(*lastAction);
-        // Once the first leader is gone, a commit needs the election of the one who makes it, or who cannot.
+        // Once the first leader is gone, a commit or a read needs the election of the one who serves it, or who cannot.
         const bool isStuckAtLeader = step.kind == Kind::stuck && step.servers.front() == leader;
-        if ((step.kind == Kind::committed || isStuckAtLeader) && hasChangedLeader)
+        const bool isReadAtLeader = step.kind == Kind::read && step.servers.front() == leader;
+        if ((step.kind == Kind::committed || isStuckAtLeader || isReadAtLeader) && hasChangedLeader)
             causes[i].insert(elected);
         if (const auto action = actionDuring(steps, i))
             causes[*action].insert(i);
@@ -210,7 +211,8 @@ static std::vector<std::set<std::size_t>> causesOf(const Steps& steps) {
         if (step.kind == Kind::leader) {
             if (const auto done = lastActionOn.find(leader); done != lastActionOn.end() && done->second > elected)
                 causes[i].insert(done->second);
-            hasChangedLeader = leader != 0;
+            // The first election may have been left out.
+            hasChangedLeader = leader != 0 || lastChange.has_value();
             std::tie(leader, elected) = std::pair(step.servers.empty() ? 0 : step.servers.front(), i);
         }
         if (step.kind != Kind::action)

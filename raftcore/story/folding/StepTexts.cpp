@@ -62,7 +62,8 @@ Keeping keepingOf(const StoryStep& step) {
     const bool isOnWay =
         (isRefusedForItsLog(step) || step.kind == Kind::caughtUp) && stepDownOf(forVideo(step)).empty();
     return isOnWay || step.kind == Kind::stepsDown || step.text.source == kOfEarlierTerm ||
-                   step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort
+                   step.text.source == kEndsJoint || step.text.source == kBeginsJoint ||
+                   step.text.source == kBeginsJointInShort
                ? Keeping::briefly
                : Keeping::usually;
 }
@@ -87,8 +88,10 @@ bool tellsInheritance(const Text& aside) {
 Text briefTextOf(const StoryStep& step) {
     Text text = step.text;
     std::erase_if(text.next, [](const Text& each) { return tellsInheritance(each) || each.source == kFallsShort; });
-    // That several can crash at once, or that a half is enough, is rather the point than an aside.
-    const bool isMajorityThePoint = tellsSeveralStops(text) || text.source == kSplitsInHalves;
+    // That several can crash at once, that a half is enough, or that a working leader can be unseated, is rather the
+    // point than an aside.
+    const bool isMajorityThePoint =
+        tellsSeveralStops(text) || text.source == kSplitsInHalves || says(text, kNoLongerHears);
     std::erase_if(text.next,
                   [isMajorityThePoint, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
                       return ((tellsMajorityKept(each) || each.source == kCanStillElect) && !isMajorityThePoint) ||

@@ -183,6 +183,9 @@ static std::vector<std::string> kindsOf(const std::vector<Action>& actions, cons
                 kinds.push_back(asWords(QT_TRANSLATE_NOOP("text", "changing partitions")));
             else if (isChangeOfMembers(*each) && replacesServer(steps))
                 kinds.push_back(asWords(QT_TRANSLATE_NOOP("text", "the replacement of a server")));
+            else if (each->is<action::Stop>() && !tells(steps, story::kCrashes) && tells(steps, story::kGoesDown))
+                kinds.push_back(count > 1 ? number(count) + asWords(QT_TRANSLATE_NOOP("text", " stops"))
+                                          : asWords(QT_TRANSLATE_NOOP("text", "a stopped server")));
             else if (each->is<action::Transfer>() && count == 1 && tells(steps, story::kTransferTimesOut) &&
                      !tells(steps, story::kTakesOverLate))
                 kinds.push_back(asWords(QT_TRANSLATE_NOOP("text", "a failed handover")));
@@ -289,6 +292,7 @@ Text titleOf(std::vector<StoryStep> steps, const std::vector<Action>& actions) {
         return {QT_TRANSLATE_NOOP("text", "A run that breaks %1"), {broken->text.arguments.front()}};
     story::nameShutdowns(steps);
     std::vector<Action> done = withoutShutdowns(actions, steps);
+    story::nameStopsNeutrally(steps);
     // The stale read is named as what has come of the others.
     if (broken != steps.end())
         std::erase_if(done, isRead);

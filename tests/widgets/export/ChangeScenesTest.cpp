@@ -23,6 +23,14 @@ protected:
                 stop(1'100, 2) + ", " + write(1'200, "x=3"),
             190, 3, kJoint);
     }
+    void actHastyRemovalOfLeader() {
+        act(R"({"event": 14, "time": 259244, "do": "submit", "server": "leader", "command": "set seat 12A"},
+               {"event": 28, "time": 344093, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "method": "joint"},
+               {"event": 60, "time": 437069, "do": "changeConfiguration", "voters": [1, 2, 4], "method": "joint"},
+               {"event": 117, "time": 710198, "do": "changeConfiguration", "voters": [1, 2, 4], "method": "joint"},
+               {"event": 159, "time": 1058763, "do": "submit", "server": "leader", "command": "get seat"})",
+            171, 3, kJoint);
+    }
     void actDemotionsAndCrashes() {
         act(R"({"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "learners": [5], "method": "joint"},
                {"at": 500, "do": "changeConfiguration", "voters": [2, 3, 4], "learners": [1, 5], "method": "joint"}, )" +
@@ -107,7 +115,7 @@ TEST_F(ChangeScenes, ShortEntriesLeaveTheirRoomToALongCommand) {
     const Texts words = wordsOfFigure();
     EXPECT_GT(std::ranges::count(words, "region=eu"), 0);
     EXPECT_FALSE(has(words, "…")) << raft::listOf(words, "\n");
-    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and the replacement of a server");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a stopped server and the replacement of a server");
 }
 
 TEST_F(ChangeScenes, AStoppedLearnerIsStillCalledALearner) {
@@ -168,6 +176,20 @@ TEST_F(ChangeScenes, AWriteIsNotToldAfterItsLeaderHasSteppedDown) {
     const std::string told = raft::listOf(texts(StepsFor::figure), "\n");
     ASSERT_TRUE(told.contains("steps down")) << told;
     EXPECT_LT(told.find("sends x=9 to S3"), told.find("steps down")) << told;
+}
+
+TEST_F(ChangeScenes, AShortVideoKeepsTheElectionOfTheLeaderThatIsRead) {
+    actHastyRemovalOfLeader();
+    const Texts told = textsOfGif();
+    EXPECT_TRUE(has(told, "steps down") && has(told, "S1 wins term 2")) << raft::listOf(told, "\n");
+}
+
+TEST_F(ChangeScenes, ARefusedChangeDoesNotCountWhenItIsUnticked) {
+    actHastyRemovalOfLeader();
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), stepWith("refuses the change").moment, false);
+    open(raft::withStory(run_, choice));
+    EXPECT_EQ(source_->title(), "Raft, step by step: 2 changes of members and a read");
 }
 
 } // namespace raftarium

@@ -305,7 +305,7 @@ TEST_F(StepsOfExports, FaultsOfTwoKindsGetATitleThatNamesBoth) {
             {"do": "timeout", "server": 3}, {"at": 100, "do": "stop", "server": 1},
             {"at": 200, "do": "partition", "groups": [[3]]}, {"at": 900, "do": "healAll"}]})")
              .value());
-    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and a partition");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a stopped server and a partition");
 }
 
 TEST_F(StepsOfExports, AStillShowsWhatAClientIsTold) {

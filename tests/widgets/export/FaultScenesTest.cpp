@@ -96,7 +96,7 @@ TEST_F(FaultScenes, TheValuesThatACrashForgetsAreDrawn) {
     act(write(300, "x=1") + R"(, {"at": 500, "do": "stop", "server": 1}, {"at": 585, "do": "restart", "server": 1})",
         60);
     EXPECT_TRUE(source_->look({960, 540}, {scene::Part::stage}).options.showKeys);
-    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and a restart");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a stopped server and a restart");
 }
 
 TEST_F(FaultScenes, ALeaderIsNotSaidToHearOfItsOwnCommit) {
@@ -113,7 +113,7 @@ TEST_F(FaultScenes, AServerThatEndsAnOutageHasMissedTheOpenCommandToo) {
             R"(, {"at": 839, "do": "restart", "server": 1})",
         78);
     EXPECT_TRUE(has(texts(), "has missed x=1 and x=2")) << raft::listOf(texts(), "\n");
-    EXPECT_EQ(source_->title(), "Raft, step by step: 2 crashes and a stalled write");
+    EXPECT_EQ(source_->title(), "Raft, step by step: 2 stops and a stalled write");
 }
 
 TEST_F(FaultScenes, TheCommitOfAnUnansweredCommandRecallsThat) {
@@ -124,7 +124,7 @@ TEST_F(FaultScenes, TheCommitOfAnUnansweredCommandRecallsThat) {
 TEST_F(FaultScenes, ATitleSaysThatAHandoverHasFailed) {
     act(R"({"at": 300, "do": "stop", "server": 2}, {"at": 400, "do": "transfer", "to": 2}, )" + write(800, "x=1"), 80,
         3, R"({"leadershipTransfer": true})");
-    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and a failed handover");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a stopped server and a failed handover");
 }
 
 TEST_F(FaultScenes, AVideoThatEndsOnARefusalShowsItsWay) {

@@ -155,7 +155,7 @@ TEST_F(GestureScenes, AVideoSaysWhyTheTermOfAnIsolatedServerRises) {
 
 TEST_F(GestureScenes, ACandidateThatIsRefusedOnPurposeIsInTheTitle) {
     actOutdatedCandidate();
-    EXPECT_EQ(source_->title(), "Raft, step by step: 2 crashes and a candidate with an outdated log");
+    EXPECT_EQ(source_->title(), "Raft, step by step: 2 stops and a candidate with an outdated log");
 }
 
 TEST_F(GestureScenes, ALongSceneTakesNoExtraTimeForAsides) {

@@ -59,9 +59,9 @@ protected:
 
 TEST_F(LongerScenes, ATitleDoesNotNameWhatHappensOnlyOnTheWay) {
     actServerThatRejoins();
-    EXPECT_EQ(source_->title(), "Raft, step by step: 2 changes of members and a crash");
+    EXPECT_EQ(source_->title(), "Raft, step by step: 2 changes of members and a stopped server");
     actPausedLastCopy();
-    EXPECT_EQ(source_->title(), "Raft, step by step: 2 crashes and a pause");
+    EXPECT_EQ(source_->title(), "Raft, step by step: 2 stops and a pause");
 }
 
 TEST_F(LongerScenes, AShortVideoKeepsEveryCommandOfItsAuthor) {
@@ -165,7 +165,7 @@ TEST_F(LongerScenes, ARemovedServerNeitherCountsNorChangesTheEnd) {
     static_cast<void>(
         source_->picture(stepWith("cannot win").moment, source_->look({960, 540}, {scene::Part::stage}), true));
     EXPECT_FALSE(scene::factsOf(source_->maker().frame()).joint) << "only the removed server is still in that phase";
-    EXPECT_EQ(source_->title(), "Raft, step by step: a change of members and 2 crashes");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a change of members and 2 stops");
 }
 
 TEST_F(LongerScenes, AShortVideoShowsTheRepairAndKeepsAFewWordsOfReasons) {
@@ -269,7 +269,7 @@ TEST_F(LongerScenes, ARestartBehindAPartitionIsToldOnce) {
            {"event": 157, "time": 936407, "do": "healAll"})",
         216, 5);
     EXPECT_TRUE(has(texts(StepsFor::figure), "S1 restarts. It is still cut off from the leader. S2 asks"));
-    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and a partition");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a stopped server and a partition");
 }
 
 TEST_F(LongerScenes, ChangesOfTheNetworkInOneMomentAreToldByTheirResult) {

@@ -233,4 +233,12 @@ TEST_F(OperatorScenes, AnElectionThatACrashOvertakesIsNotAnnounced) {
     EXPECT_TRUE(stepWith("is cut").text.ends_with("S2 no longer hears its leader.")) << raft::listOf(texts(), "\n");
 }
 
+TEST_F(OperatorScenes, AFollowerThatUnseatsAWorkingLeaderIsSaidToHaveTimedOut) {
+    act(R"({"event": 25, "time": 394396, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 47, "time": 526779, "do": "cut", "from": 2, "to": 3})",
+        75);
+    EXPECT_TRUE(stepWith("S2 wins term 2").text.starts_with("S2 hears from no leader")) << raft::listOf(texts(), "\n");
+    expectEverywhere("S3 still reaches a majority");
+}
+
 } // namespace raftarium

@@ -107,7 +107,7 @@ TEST_F(ReasonScenes, AClipHidesOldAnswersThatAPartitionLoses) {
 TEST_F(ReasonScenes, AFailedCompareAndSetSaysWhatItExpected) {
     act(write(300, "x=1") + R"(, {"at": 400, "do": "stop", "server": 1}, )" + write(450, "cas x 5 9"), 70);
     expectEverywhere("fails and changes nothing: it expects 5, but x is 1.");
-    EXPECT_EQ(source_->title(), "Raft, step by step: a crash and a compare-and-set");
+    EXPECT_EQ(source_->title(), "Raft, step by step: a stopped server and a compare-and-set");
 }
 
 TEST_F(ReasonScenes, AFigureNamesNoStoppedServerAsPartOfAMajority) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/frame/Highlights.h"
 
+#include "raftcore/story/Members.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/StoryBook.h"
 #include "raftcore/story/folding/Title.h"
@@ -76,9 +77,11 @@ std::string proposedTitle(const std::string& fileName, const raft::Timeline& tim
                 actions.push_back(placed.action);
         }
         std::vector<raft::StoryStep> story = raft::storyOf(timeline, timeline.branch(), 0, events);
-        // An export still shows what an action or a change of leader has left behind.
+        // An export still shows what an action or a change of leader has left behind. Without its refusal, a change of
+        // members would count as made.
         std::erase_if(story, [&isUnticked](const raft::StoryStep& each) {
-            return isUnticked && each.isOutcome() && each.kind != raft::StoryKind::leader && isUnticked(each.event);
+            return isUnticked && each.isOutcome() && each.kind != raft::StoryKind::leader &&
+                   !raft::story::isChangeRefusal(each.text) && isUnticked(each.event);
         });
         if (const raft::Text title = raft::titleOf(std::move(story), actions); !title.empty())
             return words.say(title);
