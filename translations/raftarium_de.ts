@@ -32451,10 +32451,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>hier keiner in Betrieb</translation>
     </message>
     <message>
-        <source>The earlier commit of %2 has survived. %1 learns of it only with an entry of its own term.</source>
-        <translation>Der frühere Commit von %2 ist erhalten geblieben. %1 erfährt davon erst mit einem Eintrag aus dem eigenen Term.</translation>
-    </message>
-    <message>
         <source>Their disks have kept term, vote and log.</source>
         <translation>Ihre Platten haben Term, Stimme und Log behalten.</translation>
     </message>
@@ -32589,6 +32585,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Then the earlier change is committed: %1 are the voters.</source>
         <translation>Dann ist die frühere Änderung committet: %1 sind die Wähler.</translation>
+    </message>
+    <message>
+        <source>The earlier commit of %2 has survived. %1 had that in its log, and needed an entry of its own term to confirm it.</source>
+        <translation>Der frühere Commit von %2 ist erhalten geblieben. %1 hatte das in seinem Log und brauchte einen Eintrag aus dem eigenen Term, um es zu bestätigen.</translation>
     </message>
 </context>
 </TS>

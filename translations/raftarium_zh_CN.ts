@@ -32419,10 +32419,6 @@ Click to go to the event that wrote it.</source>
         <translation>这一侧没有在运行的</translation>
     </message>
     <message>
-        <source>The earlier commit of %2 has survived. %1 learns of it only with an entry of its own term.</source>
-        <translation>%2 早已提交，而且保留了下来。有了自己任期的条目，%1 才得知这一点。</translation>
-    </message>
-    <message>
         <source>Their disks have kept term, vote and log.</source>
         <translation>它们的磁盘保留了任期、投票和日志。</translation>
     </message>
@@ -32557,6 +32553,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Then the earlier change is committed: %1 are the voters.</source>
         <translation>随后，先前的变更已提交：投票成员是 %1。</translation>
+    </message>
+    <message>
+        <source>The earlier commit of %2 has survived. %1 had that in its log, and needed an entry of its own term to confirm it.</source>
+        <translation>%2 早已提交，而且保留了下来。%1 的日志里一直有它，但需要自己任期的条目才能确认。</translation>
     </message>
 </context>
 </TS>

@@ -146,10 +146,14 @@ static std::vector<std::pair<scene::Id, std::string>> textsOn(const scene::Sheet
 
 /// Adds the writes of which this panel shows only a part, such as "…=40" for "leases=40".
 static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& cluster, std::set<std::string>& commands) {
-    for (const auto& [id, text] : textsOn(panel)) {
+    const auto texts = textsOn(panel);
+    for (const auto& [id, text] : texts) {
         const raft::Host* host = id.subject == scene::Subject::entry ? cluster.findHost(id.server) : nullptr;
-        const bool isPart = text.contains("…") || text.starts_with('=') || text.starts_with("→");
-        if (!host || !isPart || !host->server.state().persistent.log.has(id.number))
+        if (!host || !host->server.state().persistent.log.has(id.number))
+            continue;
+        const raft::Command* whole = host->server.state().persistent.log.at(id.number).command();
+        const bool hasKey = whole && std::ranges::contains(texts, std::pair(id, whole->key));
+        if (!text.contains("…") && (hasKey || !(text.starts_with('=') || text.starts_with("→"))))
             continue;
         if (std::string command = scene::shortCommand(host->server.state().persistent.log.at(id.number));
             !command.empty())

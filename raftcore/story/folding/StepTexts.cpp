@@ -135,8 +135,9 @@ static Text withoutTimeout(const StoryStep& step) {
 }
 
 StoryStep forVideo(StoryStep step) {
-    // Nothing moves while it is read.
-    std::erase(step.text.next, Text(kLearnCommitsAgain));
+    // Nothing moves while a restart is read, and the election that follows shows that a majority is back.
+    if (says(step.text, kLearnCommitsAgain))
+        std::erase_if(step.text.next, [](const Text& each) { return each.source == kCanElectAgain; });
     // The words on the way to the victory say so.
     std::erase(step.text.next, Text(kFailsAgain));
     if (step.kind == Kind::leader || isVictory(step.text) || isRefusedForItsLog(step) ||

@@ -192,4 +192,13 @@ TEST_F(ChangeScenes, ARefusedChangeDoesNotCountWhenItIsUnticked) {
     EXPECT_EQ(source_->title(), "Raft, step by step: 2 changes of members and a read");
 }
 
+TEST_F(ChangeScenes, AKeyThatFillsItsLineLeavesTheSignToTheValue) {
+    act(write(340, "acct7=900") + ", " + write(495, "acct9=40") + ", " + add(600, 4) +
+            R"(, {"at": 900, "do": "removeServer", "server": 1}, )" + write(1'000, "acct7=860"),
+        200, 3, kJoint);
+    const Texts words = wordsOfFigure();
+    EXPECT_GT(std::ranges::count(words, "acct7"), 0);
+    EXPECT_FALSE(has(words, "…") || has(words, "only a part")) << raft::listOf(words, "\n");
+}
+
 } // namespace raftarium

@@ -255,10 +255,11 @@ TEST_F(GestureScenes, ASecondRefusalIsNotToldAfterItsElectionIsWon) {
     EXPECT_EQ(std::ranges::count_if(texts(), [](const std::string& each) { return each.contains("gets no vote"); }), 1);
 }
 
-TEST_F(GestureScenes, AVideoHasOneSentenceAboutTheDisksOfSeveralServers) {
+TEST_F(GestureScenes, AVideoSaysOfSeveralRestartsOnlyWhatIsKeptAndForgotten) {
     actPowerCut();
     EXPECT_TRUE(has(textsOfGif(), "Their disks have kept term, vote and log.")) << raft::listOf(textsOfGif(), "\n");
-    EXPECT_FALSE(has(textsOfGif(), "learn again"));
+    EXPECT_TRUE(has(textsOfGif(), "learn again"));
+    EXPECT_FALSE(has(textsOfGif(), "can elect a leader again"));
     EXPECT_TRUE(has(texts(), "learn again"));
 }
 

@@ -118,9 +118,11 @@ static bool writeInTwoLines(Sketch& sketch, const Rect& cell, std::string_view w
     const std::size_t sign = words.find_first_of("= ");
     if (sign == std::string_view::npos || cell.height < 2.3 * font.size)
         return false;
-    const std::string first(words.substr(0, words[sign] == '=' ? sign + 1 : sign));
-    const std::string second(words.substr(sign + 1));
     const double room = cell.width - kCellPadding / 2;
+    // The sign goes with the value if the key needs the whole line.
+    const bool signGoesDown = words[sign] == '=' && sketch.measure().width(words.substr(0, sign + 1), font) > room;
+    const std::string first(words.substr(0, words[sign] == '=' && !signGoesDown ? sign + 1 : sign));
+    const std::string second(words.substr(signGoesDown ? sign : sign + 1));
     if (!mayCut && std::max(sketch.measure().width(first, font), sketch.measure().width(second, font)) > room)
         return false;
     const Point half{0, 0.56 * font.size};
