@@ -39,6 +39,7 @@ ClientView::ClientView(const Timeline& timeline, BranchId branch, EventIndex fro
     for (EventIndex index = from; index < to; ++index) {
         const Event event = cursor.event(branch, index, Extent::withoutChanges);
         addRequests(event, cursor.cluster());
+        followOutdatedReads(cursor.cluster());
         if ((event.record.marks & mark::kCommit) != 0 && !requests_.empty())
             addAnswersOfCommit(cursor.cluster());
         const bool isWorking =
@@ -107,6 +108,16 @@ void ClientView::addRequests(const Event& event, const Cluster& after) {
     }
 }
 
+void ClientView::followOutdatedReads(const Cluster& after) {
+    for (auto& [id, traced] : requests_) {
+        if (!traced.isOutOfDate || traced.caughtUpAfter != kNoEvent)
+            continue;
+        const Host* host = after.findHost(after.requests()[static_cast<std::size_t>(id - 1)].server);
+        if (host && host->server.state().lastApplied >= after.committed().lastIndex())
+            traced.caughtUpAfter = after.eventCount();
+    }
+}
+
 /// Applying an entry is an event of its own, but takes no time. Nobody would understand why a client still waits in the
 /// picture of its commit.
 void ClientView::addAnswersOfCommit(Cluster future) {
@@ -146,8 +157,7 @@ ClientFacts ClientView::factsOf(const Cluster& cluster, Time time) const {
             hasChangedSince(request.endedIn, cluster))
             continue;
         // Its server has the new value by now, and must not seem to be still wrong.
-        if (const Host* host = cluster.findHost(request.server);
-            traced.isOutOfDate && host && host->server.state().lastApplied >= cluster.committed().lastIndex())
+        if (traced.caughtUpAfter <= cluster.eventCount())
             continue;
         const Time until = request.status == RequestStatus::waiting ? time : request.ended;
         const WriteFate fate = request.status == RequestStatus::unknown ? fateOf(traced, cluster) : WriteFate::open;

@@ -35,6 +35,8 @@ private:
         std::optional<Request> answer{};
         EventIndex committedAfter = kNoEvent;
         bool isOutOfDate = false;
+        /// For such a read, the number of events after which its server had applied all that was committed.
+        EventIndex caughtUpAfter = kNoEvent;
     };
     struct Span {
         /// Numbers of events.
@@ -48,6 +50,7 @@ private:
 
     void addRequests(const Event& event, const Cluster& after);
     void addAnswersOfCommit(Cluster future);
+    void followOutdatedReads(const Cluster& after);
     void followOutages(const Event& event, const Cluster& after, bool wasWorking, bool isWorking);
     [[nodiscard]] bool hasChangedSince(EventIndex events, const Cluster& cluster) const;
     [[nodiscard]] bool hasWaitingWrite(const Cluster& cluster) const;

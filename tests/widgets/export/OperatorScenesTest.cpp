@@ -241,4 +241,17 @@ TEST_F(OperatorScenes, AFollowerThatUnseatsAWorkingLeaderIsSaidToHaveTimedOut) {
     expectEverywhere("S3 still reaches a majority");
 }
 
+TEST_F(OperatorScenes, AnOutdatedAnswerDoesNotComeBackWithALaterWrite) {
+    act(write(300, "x=1") + R"(, {"at": 400, "do": "partition", "groups": [[2]]}, )" + write(410, "x=2") +
+            R"(, {"at": 450, "do": "read", "key": "x", "server": 2, "mode": "local"}, {"at": 460, "do": "healAll"}, )" +
+            write(610, "x=3"),
+        100);
+    const auto showsIt = [this](const char* words) {
+        source_->go(stepWith(words).moment);
+        return std::ranges::any_of(source_->clientFacts()->requests, &raft::SeenRequest::isOutOfDate);
+    };
+    EXPECT_TRUE(showsIt("out of date"));
+    EXPECT_FALSE(showsIt("x=3 to S3"));
+}
+
 } // namespace raftarium
