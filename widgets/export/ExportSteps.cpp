@@ -159,7 +159,7 @@ void endOnValue(Story& story, const raft::BranchHistory& history) {
 }
 
 /// Whether a server hears only after this step that its commands are committed.
-bool learnCommitsAfter(const raft::StoryStep& step, const raft::BranchHistory& history, const raft::Cluster& end) {
+bool isCommitLearntLater(const raft::StoryStep& step, const raft::BranchHistory& history, const raft::Cluster& end) {
     if (step.commands.empty())
         return false;
     const raft::Cluster then = history.stateAfter(step.event + 1);
@@ -174,7 +174,7 @@ bool learnCommitsAfter(const raft::StoryStep& step, const raft::BranchHistory& h
 void endOnAppliedValues(Story& story, const raft::BranchHistory& history, const raft::Cluster& end) {
     using Kind = raft::StoryKind;
     if (story.empty() || (story.back().kind != Kind::committed && story.back().kind != Kind::caughtUp) ||
-        !learnCommitsAfter(story.back(), history, end))
+        !isCommitLearntLater(story.back(), history, end))
         return;
     if (raft::Text standing = raft::story::standingOf(end); !standing.empty())
         story.push_back({end.eventCount() - 1, end.now(), Kind::standing, std::move(standing)});
@@ -188,7 +188,7 @@ bool needsStandingForValues(const Story& story, StepsFor use, const raft::Branch
     // A video goes on by itself until the followers have heard of a commit.
     return (outcome.kind == raft::StoryKind::caughtUp ||
             (outcome.kind == raft::StoryKind::committed && use != StepsFor::video)) &&
-           learnCommitsAfter(outcome, history, history.stateAfter(story.back().event + 1));
+           isCommitLearntLater(outcome, history, history.stateAfter(story.back().event + 1));
 }
 
 /// Whether a server has refused the first command of this step, which is one of `story`.

@@ -144,20 +144,21 @@ static std::vector<std::pair<scene::Id, std::string>> textsOn(const scene::Sheet
     return texts;
 }
 
-/// Adds the writes of which this panel shows only a part, such as "…=40" for "leases=40".
+/// Adds the commands of which this panel shows only a part, such as "…=40" for "leases=40".
 static void addShortCommands(const scene::Sheet& panel, const raft::Cluster& cluster, std::set<std::string>& commands) {
     const auto texts = textsOn(panel);
     for (const auto& [id, text] : texts) {
         const raft::Host* host = id.subject == scene::Subject::entry ? cluster.findHost(id.server) : nullptr;
         if (!host || !host->server.state().persistent.log.has(id.number))
             continue;
-        const raft::Command* whole = host->server.state().persistent.log.at(id.number).command();
-        const bool hasKey = whole && std::ranges::contains(texts, std::pair(id, whole->key));
-        if (!text.contains("…") && (hasKey || !(text.starts_with('=') || text.starts_with("→"))))
+        const raft::Entry& entry = host->server.state().persistent.log.at(id.number);
+        if (!entry.command())
             continue;
-        if (std::string command = scene::shortCommand(host->server.state().persistent.log.at(id.number));
-            !command.empty())
-            commands.insert(std::move(command));
+        // The key can stand on a line of its own.
+        const bool lacksKey = (text.starts_with('=') || text.starts_with("→")) &&
+                              !std::ranges::contains(texts, std::pair(id, entry.command()->key));
+        if (text.contains("…") || lacksKey)
+            commands.insert(scene::shortCommand(entry));
     }
 }
 

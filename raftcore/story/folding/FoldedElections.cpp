@@ -141,12 +141,14 @@ void takeBackFalseRescues(Steps& steps) {
     }
 }
 
-void takeBackFalseThreats(Steps& steps) {
-    const auto comesFirst = [](const StoryStep& each) {
+void leaveOutOvertakenElections(Steps& steps) {
+    const auto isElectionOrAction = [](const StoryStep& each) {
         return each.kind == StoryKind::election || each.kind == StoryKind::action;
     };
     for (auto step = steps.begin(); step != steps.end(); ++step) {
-        const auto next = std::find_if(std::next(step), steps.end(), comesFirst);
+        if (!says(step->text, kNoLongerHears))
+            continue;
+        const auto next = std::find_if(std::next(step), steps.end(), isElectionOrAction);
         if (next == steps.end() || next->text.source != kCrashes)
             continue;
         for (Text& aside : step->text.next) {

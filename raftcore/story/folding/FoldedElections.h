@@ -25,8 +25,8 @@ void dropFirstCandidacy(Steps& steps, const IsPinned& isPinned);
 void takeBackFalseDefeats(Steps& steps);
 /// A leader that is back before any timeout is still too late if one comes before its next heartbeat.
 void takeBackFalseRescues(Steps& steps);
-/// A follower that could begin an election is not said to, if a crash comes before that.
-void takeBackFalseThreats(Steps& steps);
+/// A cut-off follower could begin an election. That goes unsaid if a crash comes first.
+void leaveOutOvertakenElections(Steps& steps);
 /// The story says after each action who cannot win. Once is enough, until the server has been in a won election.
 Steps withoutRepeatedFailures(const Steps& steps);
 /// A server that was refused before need not be refused again for a term that already has its winner.

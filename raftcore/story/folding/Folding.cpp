@@ -577,7 +577,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
         std::erase_if(steps, [&](const StoryStep& each) { return each.kind == Kind::repair && !isPinned(each.event); });
     takeBackFalseDefeats(steps);
     takeBackFalseRescues(steps);
-    takeBackFalseThreats(steps);
+    leaveOutOvertakenElections(steps);
     steps = withFailuresAsOne(withoutRepeatedFailures(withoutLateRefusals(steps, isPinned)), end);
     steps = withReceiversAsOne(steps, kVotesForStopped, kSeveralVoteForStopped, end, isPinned);
     steps = withReceiversAsOne(steps, kVoteIsLate, kVotesAreLate, end, isPinned);

@@ -179,7 +179,8 @@ static std::optional<raft::EventIndex> preVoteBefore(const raft::BranchHistory& 
 
 /// The elections from `from` on, before `end`, that have reached the others and had no winner. A video can pass over
 /// them, and the terms that they raise would change without a cause.
-static raft::Text textOfVainAttempts(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex end) {
+static raft::Text textOfFailedAttempts(const raft::BranchHistory& history, raft::EventIndex from,
+                                       raft::EventIndex end) {
     raft::ServerSet candidates;
     for (auto each = history.previous(end, {raft::mark::kElection});
          each && *each >= std::max(from, end - std::min(end, kFarthest));
@@ -210,7 +211,7 @@ static LeadIns textsOfRounds(const raft::BranchHistory& history, const std::map<
     if (const std::string later = words.say(textOfRound(history, last, term));
         &last != &first && later != texts.front().text) {
         texts.front().isAside = !deposes;
-        const raft::Text failures = textOfVainAttempts(history, first.first, last.first);
+        const raft::Text failures = textOfFailedAttempts(history, first.first, last.first);
         texts.push_back({last.first + 1, raft::sideBySide(words.say(failures), later)});
     }
     return texts;
@@ -295,7 +296,7 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
         texts.push_back({*command + 1, step.parts.sending});
     } else if (!rounds.empty()) {
         texts = textsOfRounds(history, rounds, from, deposes, words);
-        texts.front().text = raft::sideBySide(words.say(textOfVainAttempts(history, from, texts.front().events - 1)),
+        texts.front().text = raft::sideBySide(words.say(textOfFailedAttempts(history, from, texts.front().events - 1)),
                                               texts.front().text);
     } else {
         addRepair(timeline, from, last, words, texts);

@@ -11,8 +11,7 @@ static constexpr double kSkipped = 0.25;
 static constexpr double kTimersSeen = 1;
 static constexpr double kTimersWatched = 2.5;
 static constexpr double kMessageSeen = 1;
-
-/// How long it takes that a client waits in vain, in seconds.
+/// How long a video shows a client that waits for a repair, in seconds.
 static constexpr double kWaitSeen = 2;
 
 /// Whether a client waits through the quiet period before this event, and the event is a repair.
