@@ -212,6 +212,9 @@ QFont ChartsPage::font(scene::Weight weight) const {
 }
 
 void ChartsPage::drawCharts() {
+    // Other panels can take all of its room for a moment.
+    if (size().isEmpty())
+        return;
     const double ratio = devicePixelRatioF();
     drawn_ = QPixmap(size() * ratio);
     drawn_.setDevicePixelRatio(ratio);

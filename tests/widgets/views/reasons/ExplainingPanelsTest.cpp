@@ -474,6 +474,20 @@ TEST_F(UnderstandingTest, AClickInTheChartsGoesToThatMomentAndTheirZoomIsTheStri
     EXPECT_NEAR(page.timeToX(600'000), wanted.x(), 12) << "what is under the pointer stays there";
 }
 
+TEST_F(UnderstandingTest, ChartsWithoutAnyRoomGiveNoWarning) {
+    playCommands();
+    openPanel(Qt::Key_9, "chartsPanel");
+    ChartsPage& page = *find<ChartsPage>("charts");
+    ASSERT_TRUE(tests::eventually([&] { return page.measures() != nullptr; }));
+    waitForRefresh();
+
+    // A warning of Qt fails the test.
+    page.setFixedWidth(0);
+    waitForRefresh();
+
+    EXPECT_TRUE(page.size().isEmpty());
+}
+
 TEST_F(UnderstandingTest, AnotherRunIsOpenedWhateverPanelIsOpen) {
     raft::ClusterConfiguration clients = raft::ClusterConfiguration::ofSize(5, 7);
     clients.load.clients = 2;
