@@ -450,7 +450,7 @@ TEST_F(UnderstandingTest, AnOperationOfAClientLeadsToItsMoment) {
     clickOn(*clients, *operation);
 
     EXPECT_LT(cluster().now(), before);
-    EXPECT_GE(cluster().now(), cluster().requests().size() > 0 ? cluster().requests()[0].submitted : 0);
+    EXPECT_GE(cluster().now(), cluster().requests().empty() ? 0 : cluster().requests()[0].submitted);
 }
 
 // ---- Charts.
