@@ -41,11 +41,10 @@ void Clients::observe(const Telling& telling) {
         if (isOwn && request.status == RequestStatus::refused) {
             telling.dropActionStep();
             Text text(kSent, {telling.name(), commandNames({unloggedCommand(request)})});
+            // The same server would answer a local read.
+            if (request.command->kind == CommandKind::get && !request.read)
+                text = {kAsksThroughLog, {telling.name(), shortened(printable(request.command->key), 24)}};
             addSentences(text, refusalText(telling, request));
-            // The same server would answer a local read. A redirection explains itself.
-            if (request.command->kind == CommandKind::get && !request.read && says(text, kRefusesWithoutLeader))
-                addSentences(text,
-                             QT_TRANSLATE_NOOP("text", "Such a read goes through the log, so it needs the leader."));
             telling.tell(StoryKind::command, std::move(text), {telling.host->id()}, {unloggedCommand(request)});
             continue;
         }

@@ -496,9 +496,7 @@ static Text commitsLearntLate(const Telling& telling, Index known, Index firstNe
     };
     if (earlier.empty() || std::any_of(telling.cluster.hosts().begin(), telling.cluster.hosts().end(), knows))
         return {};
-    return {QT_TRANSLATE_NOOP("text", "The earlier commit of %2 has survived. %1 had that in its log, and needed an "
-                                      "entry of its own term to confirm it."),
-            {telling.name(), commandNames(earlier)}};
+    return {kHasSurvived, {telling.name(), commandNames(earlier)}};
 }
 
 /// Says which of two equal commands is meant, if only one is among those just committed.

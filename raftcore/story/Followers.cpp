@@ -265,6 +265,14 @@ void Followers::observeLeader(const Telling& telling) {
         repairOf(state.id).isBehind = false;
     if ((marks & (mark::kLeader | mark::kCommit)) != 0)
         compareWith(telling.cluster, state.id, (marks & mark::kLeader) == 0);
+    // A learner has caught up far enough once it is made a voter. It can stay one entry behind for the whole change,
+    // and would be said to get its commands long after it has them.
+    if (telling.reason(Reason::configurationAppended) && !telling.event.action) {
+        for (const ServerId id : state.configuration.voters) {
+            if (!state.configuration.outgoing.empty() && !state.configuration.outgoing.contains(id))
+                repairOf(id) = {};
+        }
+    }
     for (const Because& because : telling.event.reasons) {
         const bool isBack = because.reason == Reason::nextSteppedBack || because.reason == Reason::nextSkippedBack;
         if (!isBack && because.reason != Reason::chunkSent)

@@ -139,9 +139,7 @@ void Members::observe(const Telling& telling) {
                          changeRefusalText(telling, static_cast<ChangeRefusal>(because.values[0])),
                          {telling.host->id()});
         else if (because.reason == Reason::catchUpGivenUp)
-            telling.tellOfHost(
-                StoryKind::configuration,
-                QT_TRANSLATE_NOOP("text", "%1 gives up the change, because the new servers do not catch up."));
+            telling.tellOfHost(StoryKind::configuration, kGivesUpChange);
         else if (because.reason == Reason::commitHeldBack)
             tellInheritedChange(telling, because.values[0]);
         else if (because.reason == Reason::transferGivenUp)
@@ -268,6 +266,18 @@ void Members::tellAppended(const Telling& telling, const Configuration& next, co
         telling.tell(StoryKind::configuration, std::move(text), serversWith(telling.host->id(), next.members()));
 }
 
+/// The arguments of `kChangeCommitted`.
+static std::vector<std::string> namesOfChange(const Configuration& before, const Configuration& next,
+                                              const Cluster& cluster) {
+    const ServerSet& earlier = before.outgoing.empty() ? before.voters : before.outgoing;
+    const ServerSet added = next.voters.without(earlier);
+    const ServerSet removed = earlier.without(next.voters);
+    const auto nameOf = [&](const ServerSet& servers) {
+        return servers.empty() || added.size() > 1 || removed.size() > 1 ? "" : serverNames(servers, cluster);
+    };
+    return {serverNames(next.voters, cluster), nameOf(added), nameOf(removed)};
+}
+
 void Members::followCommits(const Telling& telling) {
     const Log& log = telling.cluster.committed();
     for (Index index = std::max(searched_, log.baseIndex()) + 1; index <= log.lastIndex(); ++index) {
@@ -287,11 +297,13 @@ void Members::followCommits(const Telling& telling) {
             continue;
         Text text = counted(next->voters.size(),
                             QT_TRANSLATE_NOOP("text", "The change of members is committed: %1 is the only voter."),
-                            kChangeCommitted, {serverNames(next->voters, telling.cluster)});
+                            kChangeCommitted, namesOfChange(before, *next, telling.cluster));
         // A leader that has removed itself is said to step down.
         const bool isOnlyLeader =
             telling.reason(Reason::leaderRemoved) && gone.size() == 1 && gone.contains(telling.host->id());
-        if (!gone.empty() && !isOnlyLeader)
+        if (gone.size() == 1 && !text.arguments[1].empty() && text.arguments[2] == serverNames(gone, telling.cluster))
+            addSentences(text, {kHasReplaced, text.arguments});
+        else if (!gone.empty() && !isOnlyLeader)
             addSentences(text, counted(gone.size(), kIsRemoved, kAreRemoved, {serverNames(gone, telling.cluster)}));
         if (const Host* host = gone.size() == 1 ? telling.cluster.findHost(*gone.begin()) : nullptr;
             host && host != telling.host && !host->isGuest() && leads(*host) &&

@@ -18,16 +18,20 @@ inline constexpr const char* kFirstLearners =
     QT_TRANSLATE_NOOP("text", "%1 first get the log as learners, without a vote.");
 inline constexpr const char* kAreOnlyLearners =
     QT_TRANSLATE_NOOP("text", "They are only learners, so no majority needs them.");
-inline constexpr const char* kEndsJoint = QT_TRANSLATE_NOOP(
-    "text", "An old and a new majority have committed the joint configuration, so %1 appends the new one.");
+inline constexpr const char* kEndsJoint =
+    QT_TRANSLATE_NOOP("text", "An old and a new majority commit the joint configuration, so %1 appends the new one.");
 
 inline constexpr const char* kCountsAtOnce =
     QT_TRANSLATE_NOOP("text", "%1 uses the new voters %2 at once, so a majority is now %3 of %4.");
+/// If at most one voter comes and one goes, the further arguments are their names. Each is empty otherwise.
 inline constexpr const char* kChangeCommitted =
     QT_TRANSLATE_NOOP("text", "The change of members is committed: %1 are the voters.");
 inline constexpr const char* kIsRemoved = QT_TRANSLATE_NOOP("text", "%1 is removed.");
+inline constexpr const char* kHasReplaced = QT_TRANSLATE_NOOP("text", "%2 has replaced %3.");
 inline constexpr const char* kAreRemoved = QT_TRANSLATE_NOOP("text", "%1 are removed.");
 inline constexpr const char* kChangeIsStuck = QT_TRANSLATE_NOOP("text", "%1 cannot commit the change.");
+inline constexpr const char* kGivesUpChange =
+    QT_TRANSLATE_NOOP("text", "%1 gives up the change, because the new servers do not catch up.");
 inline constexpr const char* kMajorityIsNow = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2, not %3 of %4.");
 
 /// Whether a text says that a leader refuses a change of members.

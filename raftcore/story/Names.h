@@ -93,10 +93,10 @@ inline constexpr const char* kLeadsWithoutVote =
 inline constexpr const char* kIsNoVoter = QT_TRANSLATE_NOOP("text", "%1 is no longer a voter, and steps down.");
 inline constexpr const char* kCannotWin = QT_TRANSLATE_NOOP("text", "%1 asks for votes, but cannot win.");
 inline constexpr const char* kRaisesTerm = QT_TRANSLATE_NOOP("text", "Each new attempt raises its term.");
-inline constexpr const char* kGoesOn = QT_TRANSLATE_NOOP("text", "So it goes on.");
+inline constexpr const char* kGoesOn = QT_TRANSLATE_NOOP("text", "So the leader keeps changing.");
 //: The number is 4 or more
 inline constexpr const char* kGoesOnLong = QT_TRANSLATE_NOOP("text", "So it goes on, with %1 more leaders.");
-inline constexpr const char* kCatchesUp = QT_TRANSLATE_NOOP("text", "%1 catches up: it gets %2.");
+inline constexpr const char* kCatchesUp = QT_TRANSLATE_NOOP("text", "%1 catches up on %2.");
 inline constexpr const char* kNoLongerHears =
     QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader, but reaches enough others for an election.");
 inline constexpr const char* kRedirects =
@@ -225,6 +225,8 @@ inline constexpr const char* kAppendsDuplicate =
     QT_TRANSLATE_NOOP("text", "%1 treats it as a new command, although it repeats entry %2.");
 inline constexpr const char* kExecutedAgain =
     QT_TRANSLATE_NOOP("text", "So the command of entry %1 is executed a second time.");
+inline constexpr const char* kHasSurvived = QT_TRANSLATE_NOOP(
+    "text", "The earlier commit of %2 has survived. %1 could confirm it only with an entry of its own term.");
 inline constexpr const char* kIsCommitted = QT_TRANSLATE_NOOP("text", "%1 is committed.");
 inline constexpr const char* kCommittedAgain = QT_TRANSLATE_NOOP("text", "%1 is committed a second time.");
 inline constexpr const char* kOldLeaderRefused =

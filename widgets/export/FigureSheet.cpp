@@ -230,14 +230,15 @@ static void addConfigurations(const raft::Cluster& cluster, ExplainedEntries& ex
                 continue;
             const scene::EntryFact fact = scene::entryFact(cluster, index, log.at(index), {});
             const char* sentence =
-                fact.isJoint       ? QT_TRANSLATE_NOOP("text", "Entry %1 is joint: it has the old and the new voters.")
-                : fact.addsLearner ? QT_TRANSLATE_NOOP("text", "Entry %1: %2 without a vote.")
+                fact.isJoint ? QT_TRANSLATE_NOOP("text", "Entry %1 is joint: it needs a majority of %3, and one of %2.")
+                : fact.addsLearner            ? QT_TRANSLATE_NOOP("text", "Entry %1: %2 without a vote.")
                 : members->voters.size() == 1 ? QT_TRANSLATE_NOOP("text", "Entry %1: the only voter is %2.")
                                               : QT_TRANSLATE_NOOP("text", "Entry %1: the voters are %2.");
             explained[{index, fact.term}] = {
                 sentence,
                 {raft::number(index),
-                 raft::story::serverNames(fact.addsLearner ? members->learners : members->voters, cluster)}};
+                 raft::story::serverNames(fact.addsLearner ? members->learners : members->voters, cluster),
+                 raft::story::serverNames(members->outgoing, cluster)}};
         }
     }
 }

@@ -12,7 +12,7 @@ namespace {
 
 using Kind = StoryKind;
 
-constexpr const char* kVotersAfterJoint = QT_TRANSLATE_NOOP("text", "After a joint configuration, %1 are the voters.");
+constexpr const char* kWritesGoOn = QT_TRANSLATE_NOOP("text", "Writes go on during the change.");
 constexpr const char* kLearnerHasCaughtUp = QT_TRANSLATE_NOOP("text", "%1 has caught up as a learner.");
 constexpr const char* kLearnersHaveCaughtUp = QT_TRANSLATE_NOOP("text", "%1 have caught up as learners.");
 
@@ -65,17 +65,20 @@ std::optional<StoryStep> arrivalOfLearners(StepRun run) {
     return learnersIn(request.back()).empty() ? std::nullopt : std::optional(joined(request, Kind::command));
 }
 
-StoryStep changeAsOne(StepRun run) {
+StoryStep changeAsOne(StepRun run, bool isExplained) {
     const StoryStep& commit = run.back();
     StoryStep all{commit.event, commit.time, Kind::action, firstSentenceOf(run.front().text), run.front().servers};
     if (const auto arrival = arrivalOfLearners(run)) {
         const Text learners = learnersIn(*arrival);
         all.text = {learners.source == kFirstLearner ? kLearnerHasCaughtUp : kLearnersHaveCaughtUp, learners.arguments};
     }
+    const auto saysRule = [](const StoryStep& each) { return says(each.text, kNeedsBothMajorities); };
+    if (!isExplained && std::ranges::any_of(run, saysRule))
+        addSentences(all.text, kChangeNeedsBoth);
     addSentences(all.text, {kVotersAfterJoint, commit.text.arguments});
     // The request has just said who is to leave.
     for (const Text& aside : commit.text.next) {
-        if (aside.source != kIsRemoved && aside.source != kAreRemoved)
+        if (aside.source != kIsRemoved && aside.source != kAreRemoved && aside.source != kHasReplaced)
             addSentences(all.text, aside);
     }
     return all;
@@ -95,12 +98,15 @@ Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned) {
     if (!changes.empty() && (otherActions.empty() || (changes.size() == 1 && otherActions.back() < changes.front())))
         changes.erase(changes.begin());
     Steps result;
+    bool isExplained = false;
     for (std::size_t i = 0; i < steps.size();) {
         const StepRun change =
             std::ranges::contains(changes, i) ? undisturbedChange(StepRun(steps).subspan(i), isPinned) : StepRun();
         if (const auto arrival = change.empty() ? std::nullopt : arrivalOfLearners(change))
             result.push_back(*arrival);
-        result.push_back(change.empty() ? steps[i] : changeAsOne(change));
+        result.push_back(change.empty() ? steps[i] : changeAsOne(change, isExplained));
+        isExplained =
+            isExplained || says(result.back().text, kChangeNeedsBoth) || says(result.back().text, kNeedsBothMajorities);
         i += std::max<std::size_t>(1, change.size());
     }
     return result;
@@ -110,6 +116,52 @@ bool tellsWholeChange(const StoryStep& step) { return says(step.text, kVotersAft
 
 bool followsItsRequest(const StoryStep& step) {
     return step.text.source == kLearnerHasCaughtUp || step.text.source == kLearnersHaveCaughtUp;
+}
+
+/// The sentence that says who comes or goes, in the place of one that lists all voters.
+static Text differenceOf(Text commit, bool stepsDown) {
+    const bool adds = !commit.arguments[1].empty();
+    const bool removes = !commit.arguments[2].empty();
+    if (adds && removes)
+        commit.source = QT_TRANSLATE_NOOP("text", "The change is committed: %2 has replaced %3.");
+    else if (adds)
+        commit.source = QT_TRANSLATE_NOOP("text", "The change is committed: %2 is now a voter.");
+    else if (removes)
+        commit.source = stepsDown ? QT_TRANSLATE_NOOP("text", "The change is committed.")
+                                  : QT_TRANSLATE_NOOP("text", "The change is committed: %3 is no longer a voter.");
+    return commit;
+}
+
+Text withDifferenceOfVoters(const Text& text) {
+    std::vector<Text> sentences = text.next;
+    sentences.insert(sentences.begin(), firstSentenceOf(text));
+    Text result;
+    bool isNamed = false;
+    for (Text& each : sentences) {
+        if (each.source == kChangeCommitted || each.source == kVotersAfterJoint) {
+            isNamed = !each.arguments[1].empty() || !each.arguments[2].empty();
+            each = differenceOf(each, says(text, kIsNoVoter));
+        } else if (each.source == kMajorityIsNow) {
+            each.source = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2.");
+        }
+        if (!isNamed || (each.source != kHasReplaced && each.source != kIsRemoved))
+            addSentences(result, std::move(each));
+    }
+    return result;
+}
+
+void tellWritesDuringChange(Steps& steps) {
+    bool isOpen = false;
+    for (StoryStep& step : steps) {
+        if (isOpen && tellsSendingAndCommit(step) && step.text.next.empty())
+            return addSentences(step.text, kWritesGoOn);
+        // After a fault or a later request, nobody can tell from the steps which change is open.
+        if (step.kind == Kind::action || step.kind == Kind::leader || step.text.source == kChangeCommitted ||
+            step.text.source == kGivesUpChange)
+            isOpen = false;
+        isOpen = isOpen || says(step.text, kFirstLearner) || says(step.text, kFirstLearners) ||
+                 step.text.source == kBeginsJoint || says(step.text, kBeginsJointInShort);
+    }
 }
 
 void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {

@@ -552,7 +552,9 @@ bool isAboutApplyingAgain(const std::vector<StoryStep>& steps) {
     const auto last = std::find_if(steps.rbegin(), steps.rend(), [](const StoryStep& each) {
         return each.text.source == kLearnsCommits || (!each.isMinor && each.kind != Kind::standing);
     });
-    return last != steps.rend() && last->text.source == kLearnsCommits;
+    const auto restarts = [](const StoryStep& each) { return each.text.source == kRestarts; };
+    return last != steps.rend() && (last->text.source == kLearnsCommits ||
+                                    (says(last->text, kHasSurvived) && std::ranges::any_of(steps, restarts)));
 }
 
 bool isAboutSearch(const std::vector<StoryStep>& steps) {
@@ -600,7 +602,9 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     nameShutdowns(steps);
     if (end.timing().electionTimers == TimerMode::automatic)
         nameEarlyTimeouts(steps);
-    return withTimeoutsAsOne(withArrivalsInCommits(steps, isPinned), end);
+    steps = withArrivalsInCommits(steps, isPinned);
+    tellWritesDuringChange(steps);
+    return withTimeoutsAsOne(steps, end);
 }
 
 /// Whether a step ends something, so that it is a better end than a list of who leads and who is stopped.

@@ -118,13 +118,14 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
     std::vector<int> all;
     std::optional<std::size_t> lastOutcome;
     bool awaitsOutcome = false;
-    bool hasCrash = false;
+    bool hasLostLeader = false;
     bool hasFault = false;
     std::vector<IndexedEntry> stuck;
     for (const StoryStep& step : steps) {
-        // After a crash, an election is no beginning, even if the first one has been left out.
-        hasCrash = hasCrash || tellsStop(step.text) || tellsSeveralStops(step.text);
-        int own = lastOutcome || hasCrash       ? importanceOf(step)
+        // After a crash or a cut, an election is no beginning, even if the first one has been left out.
+        hasLostLeader = hasLostLeader || tellsStop(step.text) || tellsSeveralStops(step.text) ||
+                        says(step.text, kNoLongerHears) || says(step.text, kCannotCommit);
+        int own = lastOutcome || hasLostLeader  ? importanceOf(step)
                   : step.kind == Kind::election ? kBeginsScene
                   : step.kind == Kind::leader   ? kSetsScene
                                                 : importanceOf(step);

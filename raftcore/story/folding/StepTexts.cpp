@@ -27,7 +27,7 @@ bool isRefusedForItsLog(const StoryStep& step) { return step.kind == Kind::noWin
 bool tellsAnswerToRead(const StoryStep& step) {
     const bool isUnlogged = step.commands.size() == 1 && step.commands.front().index == 0;
     return isUnlogged && step.commands.front().entry.command()->kind == CommandKind::get &&
-           (step.kind == Kind::read || step.text.source == kSent);
+           (step.kind == Kind::read || step.text.source == kSent || step.text.source == kAsksThroughLog);
 }
 
 bool isVictory(const Text& text) {
@@ -146,13 +146,19 @@ StoryStep forVideo(StoryStep step) {
     } else if (tellsSendingAndCommit(step)) {
         step.text.next.insert(step.text.next.begin(), commitOf(step));
         step.text.source = kSent;
+    } else if (step.text.source == kChangeCommitted || tellsWholeChange(step)) {
+        step.text = withDifferenceOfVoters(step.text);
     }
     return step;
 }
 
 Text sendingOf(const StoryStep& step) {
-    if (tellsWholeChange(step))
-        return firstSentenceOf(step.text);
+    if (tellsWholeChange(step)) {
+        Text text = firstSentenceOf(step.text);
+        if (says(step.text, kChangeNeedsBoth))
+            addSentences(text, kChangeNeedsBoth);
+        return text;
+    }
     if (step.kind == Kind::read && !step.text.next.empty() && step.text.next.front().source == kReadThroughLog)
         return {kAsksThroughLog, step.text.arguments};
     const bool isCopied = !step.text.next.empty() && step.text.next.front().source == kCopiesOnlyTo;
@@ -200,25 +206,21 @@ static Text shortRefusalOf(const StoryStep& step) {
 
 /// The fewest words for a step in which a change is committed.
 static Text shortChangeOf(const StoryStep& step) {
-    // A video shows the first sentence earlier, and takes it off this text.
-    Text text = firstSentenceOf(step.text);
-    if (tellsWholeChange(step))
-        addSentences(text, QT_TRANSLATE_NOOP("text", "The change is committed."));
-    // Later steps count on a new number of votes.
-    for (const Text& each : step.text.next) {
-        if (each.source == kMajorityIsNow && each.arguments[0] != each.arguments[2])
-            addSentences(text, each);
-    }
-    return text;
+    Text text = step.text;
+    // Later steps count on a greater number of votes. A leader that has removed itself steps down with the commit.
+    std::erase_if(text.next, [](const Text& each) {
+        return each.source == kMajorityIsNow
+                   ? std::stoi(each.arguments[0]) <= std::stoi(each.arguments[2])
+                   : each.source != kChangeNeedsBoth && each.source != kVotersAfterJoint && each.source != kIsNoVoter;
+    });
+    return withDifferenceOfVoters(text);
 }
 
 /// Whether the first sentence of a step would miss its point.
 static bool needsItsAsides(const StoryStep& step) {
-    // A leader that has removed itself steps down with the commit.
     return step.kind == Kind::lost || says(step.text, kCountsAtOnce) || says(step.text, kAppendsDuplicate) ||
            says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) ||
-           step.text.source == kAsksThroughLog || step.text.source == kLosesQuorum ||
-           (step.text.source == kChangeCommitted && says(step.text, kIsNoVoter)) || step.text.source == kGoesOn ||
+           step.text.source == kAsksThroughLog || step.text.source == kLosesQuorum || step.text.source == kGoesOn ||
            step.text.source == kGoesOnLong || says(step.text, kHeartbeatsGoOn) || says(step.text, kRemembersVote) ||
            says(step.text, kChangeIsStuck) || says(step.text, kTermIsTaken) || says(step.text, kSwapFindsNothing) ||
            says(step.text, kSwapFindsOther) || (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration) ||
@@ -252,12 +254,15 @@ Text shortestTextOf(const StoryStep& step) {
     if (isRefusedForItsLog(step))
         return shortRefusalOf(step);
     if (text.source == kBeginsJoint || text.source == kBeginsJointInShort)
-        return {QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration of the old and the new voters."),
+        return {QT_TRANSLATE_NOOP("text", "%1 begins a joint configuration, which needs an old and a new majority."),
                 text.arguments};
     if (text.source == kOfEarlierTerm)
         return {kWaitsInShort, {commandNames(step.commands, Place::atBeginning)}};
+    if (text.source == kEndsJoint && says(step.text, kLeadsWithoutVote))
+        return {QT_TRANSLATE_NOOP("text", "%1 no longer counts itself, but leads until the change is committed."),
+                text.arguments};
     if (text.source == kEndsJoint)
-        return says(step.text, kLeadsWithoutVote) ? step.text : text;
+        return text;
     if (step.kind == Kind::leader) {
         // The victory can follow a timeout by hand, or the old leader's stepping down.
         shortenVictory(text);
@@ -353,7 +358,7 @@ static bool explainsNext(const StoryStep& step, const StoryStep& next, bool isAl
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     const bool isRefusal = step.kind == Kind::command && !step.commands.empty() && step.commands.front().index == 0;
     // The picture shows that server with a crown.
-    if (says(step.text, kRefusesWithoutLeader) && next.kind == Kind::leader &&
+    if (step.text.source == kSent && says(step.text, kRefusesWithoutLeader) && next.kind == Kind::leader &&
         next.servers.front() == step.servers.front())
         return {QT_TRANSLATE_NOOP("text", "A client sends %2 to %1 before the election is won, and is refused."),
                 step.text.arguments};

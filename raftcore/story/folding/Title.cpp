@@ -145,7 +145,9 @@ static bool tells(const std::vector<StoryStep>& steps, const char* sentence) {
 
 /// Whether the changes of members, however many they are, end with another voter in the place of a removed one.
 static bool replacesServer(const std::vector<StoryStep>& steps) {
-    const auto removesOne = [](const StoryStep& each) { return story::says(each.text, story::kIsRemoved); };
+    const auto removesOne = [](const StoryStep& each) {
+        return story::says(each.text, story::kIsRemoved) || story::says(each.text, story::kHasReplaced);
+    };
     const auto first =
         std::ranges::find_if(steps, [](const StoryStep& each) { return each.text.source == story::kBeginsJoint; });
     const auto last = std::find_if(steps.rbegin(), steps.rend(),

@@ -192,7 +192,7 @@ TEST_F(StepsOfExports, APausedLeaderStepsDownAndCatchesUp) {
 
     EXPECT_TRUE(has(texts(StepsFor::figure), "S3 hears of term 2, and steps down. It catches up"))
         << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(texts(StepsFor::figure).back().ends_with("catches up: it gets x=1."));
+    EXPECT_TRUE(texts(StepsFor::figure).back().ends_with("catches up on x=1."));
 }
 
 TEST_F(StepsOfExports, TheLastMessageOfACrashedLeaderIsNeitherAStepNorDrawnAsLost) {
@@ -290,7 +290,7 @@ TEST_F(StepsOfExports, TheEndOfAJointPhaseIsToldOnce) {
              .value());
 
     const auto isEnd = [](const scene::SheetText& each) { return has({each.main}, "appends the new one."); };
-    EXPECT_TRUE(has(texts(), "An old and a new majority have committed the joint configuration"));
+    EXPECT_TRUE(has(texts(), "An old and a new majority commit the joint configuration"));
     EXPECT_FALSE(has(texts(), "S2 is stopped")) << "it is removed";
     EXPECT_EQ(std::ranges::count_if(gif().texts, isEnd), 1);
 

@@ -204,7 +204,7 @@ TEST_F(RuleScenes, TwoPausedLeadersAreToldWithBothElectionsAndTheCatchUp) {
            {"at": 1456.2, "do": "resume", "server": 3}, {"at": 1886.3, "do": "resume", "server": 1})",
         255);
     EXPECT_EQ(source_->title(), "Raft, step by step: 2 pauses and new elections");
-    EXPECT_TRUE(has(texts(), "and steps down. It catches up: it gets x=2.")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "and steps down. It catches up on x=2.")) << raft::listOf(texts(), "\n");
 }
 
 TEST_F(RuleScenes, AServerThatRestartsIsSaidToHaveMissedAnElection) {

@@ -138,7 +138,8 @@ QLayout* ExportDialog::makeSide() {
 QWidget* ExportDialog::makeSteps() {
     auto* box = new QWidget;
     QLabel* hint = makeParagraph(
-        "stepsHint", tr("Tick the steps to show, or double-click one to reword it. Both hold for every format."));
+        "stepsHint", tr("Tick the steps to show, or double-click one to reword it. Both hold for every format. A video "
+                        "first says what leads up to a step."));
     hint->setBuddy(steps_);
     steps_->setAccessibleName(tr("Steps"));
     steps_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);

@@ -234,6 +234,8 @@ struct Frame {
         raft::ServerSet granted{};
         raft::ServerSet denied{};
     } victory{};
+    /// In a story, the commitIndex that each stopped server had when it stopped.
+    std::map<raft::ServerId, raft::Index> lastCommitIndexes{};
     /// In a recording, the server whose commitIndex the last event has raised; otherwise 0.
     raft::ServerId committer = 0;
     /// In a recording, whether the last event has healed single links, and not a partition.

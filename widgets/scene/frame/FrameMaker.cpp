@@ -148,6 +148,17 @@ void FrameMaker::addVictory(Frame& frame) const {
     frame.victory.granted.insert(vote->message->from);
 }
 
+void FrameMaker::addLastCommitIndexes(Frame& frame) const {
+    const raft::BranchHistory& history = timeline_.history();
+    for (const raft::Host& host : frame.cluster.hosts()) {
+        auto stop = host.stopped ? history.previous(frame.cluster.eventCount(), {raft::mark::kStop}) : std::nullopt;
+        while (stop && history.record(*stop).server != host.id())
+            stop = history.previous(*stop, {raft::mark::kStop});
+        if (stop)
+            frame.lastCommitIndexes[host.id()] = history.stateAfter(*stop).server(host.id()).commitIndex;
+    }
+}
+
 /// It is crossed out if it cannot arrive as things stand.
 static FigureArrow arrowUnderWay(const raft::InFlight& flight, const raft::Cluster& cluster) {
     const raft::Message& message = *flight.message;

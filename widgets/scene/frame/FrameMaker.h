@@ -30,6 +30,8 @@ public:
     void addRoleChange(Frame& frame, raft::BranchId branch) const;
     /// Adds the votes, if the last event of the shown branch has decided an election.
     void addVictory(Frame& frame) const;
+    /// Adds what the stopped servers of the shown branch last knew to be committed.
+    void addLastCommitIndexes(Frame& frame) const;
     /// Makes a frame of the shown branch a figure, with at most one arrow from one server to another.
     void addArrows(Frame& frame, Arrows which) const;
 

@@ -80,8 +80,7 @@ void readTail(const raft::Host& host, const Frame& frame, ServerFact& fact) {
     fact.snapshotIndex = base;
     fact.snapshotTerm = log.baseTerm();
     for (raft::Index index = first; index <= last; ++index)
-        fact.tail.push_back(
-            entryFact(cluster, index, log.at(index), shownState(entryState(state, cluster, index), frame.options)));
+        fact.tail.push_back(entryFact(cluster, index, log.at(index), shownState(frame, state, index)));
 }
 
 /// The longest write time on a slow disk; 0 if the disk is not slow.
@@ -529,8 +528,13 @@ EntryState entryState(const raft::ServerState& server, const raft::Cluster& clus
     return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), hasCommittedIt) ? EntryState::committed : state;
 }
 
-EntryState shownState(EntryState state, const ViewOptions& options) {
-    return state == EntryState::applied && !options.showsApplied ? EntryState::known : state;
+EntryState shownState(const Frame& frame, const raft::ServerState& server, raft::Index index) {
+    const EntryState state = entryState(server, frame.cluster, index);
+    // A log that fades at a crash looks like one that is lost. It fades at the restart, whose text says why.
+    if (const auto last = frame.lastCommitIndexes.find(server.id);
+        state == EntryState::committed && last != frame.lastCommitIndexes.end() && index <= last->second)
+        return EntryState::known;
+    return state == EntryState::applied && !frame.options.showsApplied ? EntryState::known : state;
 }
 
 std::string shortCommand(const raft::Entry& entry) {

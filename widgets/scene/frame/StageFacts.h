@@ -314,8 +314,8 @@ std::vector<LostFact> lostFacts(const Frame& frame);
 EntryState entryState(const raft::ServerState& server, const raft::Log& committed, raft::Index index);
 /// The same, but also right after a broken rule, when servers have committed different entries at one index.
 EntryState entryState(const raft::ServerState& server, const raft::Cluster& cluster, raft::Index index);
-/// The look that a picture gives to a state.
-EntryState shownState(EntryState state, const ViewOptions& options);
+/// The look that a picture gives to that entry.
+EntryState shownState(const Frame& frame, const raft::ServerState& server, raft::Index index);
 
 /// An entry's command, shortened for a cell: "x=1", "x?", "−x", "x 1→2"; empty for a no-op, a configuration or a
 /// command without a name.

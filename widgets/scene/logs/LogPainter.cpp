@@ -106,11 +106,9 @@ void LogPainter::drawCell(const raft::ServerState& server, raft::Index index, do
     const Id id = entryId(server.id, index);
     cells_.show(id);
     const bool isWhole = seen.width > whole.width - 0.5 && seen.height > whole.height - 0.5;
-    drawEntry(
-        cells_, seen,
-        entryFact(frame_.cluster, index, entry, shownState(entryState(server, frame_.cluster, index), frame_.options)),
-        frame_.options.isOfStory ? storyLabel(frame_.cluster, server, index, canvas_.words) : shortCommand(entry),
-        isWhole ? geometry_.fonts : CellFonts());
+    drawEntry(cells_, seen, entryFact(frame_.cluster, index, entry, shownState(frame_, server, index)),
+              frame_.options.isOfStory ? storyLabel(frame_.cluster, server, index, canvas_.words) : shortCommand(entry),
+              isWhole ? geometry_.fonts : CellFonts());
     addPart(id, seen);
 }
 

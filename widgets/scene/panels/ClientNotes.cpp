@@ -91,6 +91,10 @@ ClientNote noteOfRequests(Requests requests, const raft::Cluster& cluster, const
     std::string asked = first.command->kind == raft::CommandKind::set
                             ? raft::story::commandNames({{0, raft::Entry{0, first.command}}})
                             : raft::shortened(raft::printable(first.command->text()), kLongestCommand);
+    // Beside a read that takes another way, it would seem to be the same request with another answer.
+    if (first.read == raft::ReadMode::local)
+        //: %1 is a read, such as "get x", that a server answers from its own state
+        asked = words.say({QT_TRANSLATE_NOOP("text", "local %1"), {asked}});
     auto [news, state] = newsOfRequest(requests.front(), cluster);
     if (requests.size() > 1) {
         //: After a number above 1

@@ -103,7 +103,7 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const Frame& frame,
         addIf(id.subject == Subject::condition, badge);
     const raft::ServerState& state = frame.cluster.server(id.server);
     if (id.subject == Subject::entry && state.persistent.log.has(id.number)) {
-        samples.emplace_back(shownState(entryState(state, frame.cluster, id.number), frame.options));
+        samples.emplace_back(shownState(frame, state, id.number));
         addIf(state.persistent.log.at(id.number).configuration() != nullptr, &Samples::configuration);
     }
     return samples;

@@ -234,6 +234,22 @@ static void addRejection(const ScriptStep& step, const raft::EventRecord& stepDo
         texts.push_back({stepDown.cause + 1, std::move(text)});
 }
 
+/// A leader that loses its crown before the first of these words would seem to time out while it leads.
+static void addEarlierStepDown(const raft::BranchHistory& history, raft::EventIndex from, const Words& words,
+                               LeadIns& texts) {
+    const auto event =
+        texts.empty() ? std::nullopt : firstMarked(history, from, texts.front().events - 1, raft::mark::kStepDown);
+    if (!event)
+        return;
+    const raft::ServerId id = history.record(*event).server;
+    const raft::Cluster after = history.stateAfter(*event + 1);
+    const raft::Cluster before = history.stateAfter(*event);
+    const raft::Term term = after.server(id).persistent.currentTerm;
+    if (before.server(id).role == raft::Role::leader && term > before.server(id).persistent.currentTerm)
+        texts.insert(texts.begin(),
+                     {*event + 1, words.say({raft::story::kHearsOfTerm, {after.nameOf(id), raft::number(term)}})});
+}
+
 /// The event in which the leader begins a joint configuration.
 static std::optional<raft::EventIndex> jointBetween(const raft::Timeline& timeline, raft::EventIndex from,
                                                     raft::EventIndex end) {
@@ -301,6 +317,8 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     } else {
         addRepair(timeline, from, last, words, texts);
     }
+    if (step.parts.stepDown.empty())
+        addEarlierStepDown(history, from, words, texts);
     if ((outcome.marks & raft::mark::kStepDown) != 0 && outcome.cause >= from && outcome.cause < last)
         addRejection(step, outcome, history, words, texts);
     if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});
