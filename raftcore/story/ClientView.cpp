@@ -11,6 +11,8 @@
 
 namespace raft {
 
+static constexpr Time kShortestOutage = 30'000;
+
 bool canCommitWrites(const Cluster& cluster) {
     const ServerId id = story::knownLeader(cluster);
     if (id == 0)
@@ -47,8 +49,17 @@ ClientView::ClientView(const Timeline& timeline, BranchId branch, EventIndex fro
             (wasWorking || (event.record.marks & mark::kCommit) != 0 || !hasWaitingWrite(cursor.cluster()));
         followOutages(event, cursor.cluster(), std::exchange(wasWorking, isWorking), isWorking);
     }
-    // People change several things while the clock stands still. No client notices what lies between.
-    std::erase_if(outages_, [](const Span& each) { return each.last != kNoEvent && each.end == each.begin; });
+    // People change several things while the clock stands still. No client notices what lies between, nor the few
+    // milliseconds in which a candidate unseats a leader. Those of a handover are what its author wants to show.
+    std::erase_if(outages_, [&end](const Span& each) {
+        const auto isAffected = [&each](const Request& request) {
+            return request.submitted <= each.end &&
+                   (request.status == RequestStatus::waiting || request.ended >= each.begin);
+        };
+        const bool isUnnoticed = each.leaving == 0 && each.end - each.begin < kShortestOutage &&
+                                 std::ranges::none_of(end.requests(), isAffected);
+        return each.last != kNoEvent && (each.end == each.begin || isUnnoticed);
+    });
     // With a rule left out, even a leader without a majority may commit.
     if (!story::isPredictable(end))
         outages_.clear();

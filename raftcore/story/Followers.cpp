@@ -68,6 +68,10 @@ void Followers::compareWith(const Cluster& cluster, ServerId leader, bool onlyUn
         const Log& own = host.server.state().persistent.log;
         const bool lacksOnlyThat =
             isNew && own.lastIndex() + 1 == log.lastIndex() && own.lastTerm() == log.termAt(own.lastIndex());
+        // It was behind an earlier leader only. The next command would be told as its catch-up.
+        if (Repair& repair = repairOf(host.id());
+            !onlyUnreached && endAlike(own, log) && repair.deleted.empty() && !repair.hasSnapshot)
+            repair = {};
         if (host.id() == leader || repairOf(host.id()).isBehind || endAlike(own, log) || lacksOnlyThat)
             continue;
         if (!onlyUnreached || !host.isActive() ||

@@ -144,6 +144,19 @@ static Text powerlessText(const Cluster& cluster, ServerId leader, bool isFinal)
     return text;
 }
 
+/// For a leader that sends nothing more, or nothing that arrives.
+static Text silenceText(const Cluster& cluster, ServerId leader) {
+    for (const InFlight& each : cluster.inFlight()) {
+        const Host* receiver = cluster.findHost(each.message->to);
+        if (const auto commands = commandsIn(*each.message); !commands.empty() && each.message->from == leader &&
+                                                             each.fate == LossReason::none && receiver &&
+                                                             receiver->isActive())
+            return {QT_TRANSLATE_NOOP("text", "%1 has already sent %2, but no heartbeat follows."),
+                    {cluster.nameOf(leader), commandNames(commands)}};
+    }
+    return QT_TRANSLATE_NOOP("text", "The others will hear nothing from their leader.");
+}
+
 Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     const ServerId leader = cluster.leader();
     if (now == Prospect::leaderLacksMajority)
@@ -153,8 +166,7 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     if (now == Prospect::electionPossible && before == Prospect::electionImpossible)
         return kCanElectAgain;
     if (now == Prospect::electionPossible)
-        return leader == 0 ? kNobodyLeads
-                           : QT_TRANSLATE_NOOP("text", "The others will hear nothing from their leader.");
+        return leader == 0 ? kNobodyLeads : silenceText(cluster, leader);
     // A higher term within reach or under way is about to end its rule.
     const auto deposes = [&](const InFlight& each) {
         return each.message->to == leader && each.message->kind() == MessageKind::requestVote &&

@@ -109,7 +109,10 @@ bool ExportSource::suitsRows() const {
     // A log is longest in the end, or just before it loses entries.
     std::optional<raft::EventIndex> moment = to_;
     for (int i = 0; i <= kMostDeletions && moment && *moment >= from_; ++i) {
-        if (outgrowsRing(history.stateAfter(*moment)))
+        // Only a row keeps the place of an entry that a disk has lost.
+        const bool isLostInCrash =
+            showsStory() && *moment < to_ && (history.record(*moment).marks & raft::mark::kStop) != 0;
+        if (isLostInCrash || outgrowsRing(history.stateAfter(*moment)))
             return true;
         moment = history.previous(*moment, {raft::mark::kDeleted});
     }

@@ -12,6 +12,7 @@
 #include "raftcore/trace/Trace.h"
 #include "widgets/export/MentionedSteps.h"
 #include "widgets/scene/frame/Highlights.h"
+#include "widgets/scene/sheet/VideoLeadIns.h"
 #include "widgets/text/Catalogue.h"
 
 #include <algorithm>
@@ -178,6 +179,27 @@ void endOnAppliedValues(Story& story, const raft::BranchHistory& history, const 
         return;
     if (raft::Text standing = raft::story::standingOf(end); !standing.empty())
         story.push_back({end.eventCount() - 1, end.now(), Kind::standing, std::move(standing)});
+}
+
+/// In the picture of a commit, only the leader has the new value. If all servers crash next, nobody would see the
+/// others lose it.
+void showValuesBeforePowerCut(Story& story, const raft::BranchHistory& history) {
+    const auto stopsAll = [&history](const raft::StoryStep& commit, const raft::StoryStep& next) {
+        return commit.kind == raft::StoryKind::committed && raft::story::tellsSeveralStops(next.text) &&
+               std::ranges::all_of(history.stateAfter(next.event + 1).hosts(), &raft::Host::stopped);
+    };
+    const auto commit = std::ranges::adjacent_find(story, stopsAll);
+    if (commit == story.end())
+        return;
+    const auto crash = scene::firstMarked(history, commit->event, std::next(commit)->event, raft::mark::kStop);
+    const raft::Cluster before = history.stateAfter(crash.value_or(0));
+    const auto hasApplied = [&before](const raft::Host& host) {
+        return host.server.state().lastApplied == before.committed().lastIndex();
+    };
+    if (crash > commit->event + 1 && std::ranges::all_of(before.hosts(), hasApplied))
+        story.insert(std::next(commit),
+                     {before.eventCount() - 1, before.now(), raft::StoryKind::detail,
+                      QT_TRANSLATE_NOOP("text", "All servers have heard of that commit, and have applied it.")});
 }
 
 /// Whether only the last step of this story shows the values that the one before it leads to.
@@ -369,8 +391,10 @@ raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProg
             return cancelled();
         raft::story::nameStopsNeutrally(story);
         raft::endOnStanding(story, end);
-        if (source.isAboutValues())
+        if (source.isAboutValues()) {
+            showValuesBeforePowerCut(story, timeline.history(branch.id));
             endOnAppliedValues(story, timeline.history(branch.id), end);
+        }
         if (const raft::Text lasted = raft::whatHasLasted(story, end);
             !lasted.empty() && raft::brokenIn(timeline, branch.id, to).empty())
             raft::addSentences(story.back().text, lasted);

@@ -230,7 +230,8 @@ static void addConfigurations(const raft::Cluster& cluster, ExplainedEntries& ex
                 continue;
             const scene::EntryFact fact = scene::entryFact(cluster, index, log.at(index), {});
             const char* sentence =
-                fact.isJoint ? QT_TRANSLATE_NOOP("text", "Entry %1 is joint: it needs a majority of %3, and one of %2.")
+                fact.isJoint
+                    ? QT_TRANSLATE_NOOP("text", "Entry %1 is joint: it needs a majority of %3, and a majority of %2.")
                 : fact.addsLearner            ? QT_TRANSLATE_NOOP("text", "Entry %1: %2 without a vote.")
                 : members->voters.size() == 1 ? QT_TRANSLATE_NOOP("text", "Entry %1: the only voter is %2.")
                                               : QT_TRANSLATE_NOOP("text", "Entry %1: the voters are %2.");

@@ -153,6 +153,11 @@ private:
             std::erase_if(named, [](const raft::StoryStep* each) {
                 return raft::isRefusedForItsLog(*each) && raft::stepDownOf(*each).empty();
             });
+        // Nor that a leader steps down, beside a picture in which it has won again.
+        if (use_ != StepsFor::video && step.kind == Kind::leader)
+            std::erase_if(named, [&step](const raft::StoryStep* each) {
+                return each->kind == Kind::stepsDown && each->servers.front() == step.servers.front();
+            });
         showCaptionsNotIn(named);
         if (use_ == StepsFor::video)
             proposeInPassing(named, step);

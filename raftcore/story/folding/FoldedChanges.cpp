@@ -65,7 +65,7 @@ std::optional<StoryStep> arrivalOfLearners(StepRun run) {
     return learnersIn(request.back()).empty() ? std::nullopt : std::optional(joined(request, Kind::command));
 }
 
-StoryStep changeAsOne(StepRun run, bool isExplained) {
+StoryStep changeAsOne(StepRun run) {
     const StoryStep& commit = run.back();
     StoryStep all{commit.event, commit.time, Kind::action, firstSentenceOf(run.front().text), run.front().servers};
     if (const auto arrival = arrivalOfLearners(run)) {
@@ -73,7 +73,7 @@ StoryStep changeAsOne(StepRun run, bool isExplained) {
         all.text = {learners.source == kFirstLearner ? kLearnerHasCaughtUp : kLearnersHaveCaughtUp, learners.arguments};
     }
     const auto saysRule = [](const StoryStep& each) { return says(each.text, kNeedsBothMajorities); };
-    if (!isExplained && std::ranges::any_of(run, saysRule))
+    if (std::ranges::any_of(run, saysRule))
         addSentences(all.text, kChangeNeedsBoth);
     addSentences(all.text, {kVotersAfterJoint, commit.text.arguments});
     // The request has just said who is to leave.
@@ -82,6 +82,15 @@ StoryStep changeAsOne(StepRun run, bool isExplained) {
             addSentences(all.text, aside);
     }
     return all;
+}
+
+/// A change that keeps its phases shows the rule of the two majorities at work, so no other needs to say it.
+void tellRuleOnce(Steps& steps) {
+    bool isTold = std::ranges::any_of(steps, [](const StoryStep& each) { return each.text.source == kBeginsJoint; });
+    for (StoryStep& step : steps) {
+        if (says(step.text, kChangeNeedsBoth) && std::exchange(isTold, true))
+            std::erase(step.text.next, Text(kChangeNeedsBoth));
+    }
 }
 
 } // namespace
@@ -98,17 +107,15 @@ Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned) {
     if (!changes.empty() && (otherActions.empty() || (changes.size() == 1 && otherActions.back() < changes.front())))
         changes.erase(changes.begin());
     Steps result;
-    bool isExplained = false;
     for (std::size_t i = 0; i < steps.size();) {
         const StepRun change =
             std::ranges::contains(changes, i) ? undisturbedChange(StepRun(steps).subspan(i), isPinned) : StepRun();
         if (const auto arrival = change.empty() ? std::nullopt : arrivalOfLearners(change))
             result.push_back(*arrival);
-        result.push_back(change.empty() ? steps[i] : changeAsOne(change, isExplained));
-        isExplained =
-            isExplained || says(result.back().text, kChangeNeedsBoth) || says(result.back().text, kNeedsBothMajorities);
+        result.push_back(change.empty() ? steps[i] : changeAsOne(change));
         i += std::max<std::size_t>(1, change.size());
     }
+    tellRuleOnce(result);
     return result;
 }
 

@@ -138,6 +138,11 @@ void takeBackFalseRescues(Steps& steps) {
         std::vector<Text>& asides = steps[i].text.next;
         if (steps[i + 1].text.source == kHearsNoLeader)
             std::replace(asides.begin(), asides.end(), Text(kBackInTime), Text(kBackTooLate));
+        // Otherwise the healing would seem to cause the election that deposes the leader.
+        if (steps[i].text.source == kHeals && asides.empty() && steps[i + 1].text.source == kHearsNoLeader &&
+            i + 2 < steps.size() && steps[i + 2].kind == StoryKind::stepsDown)
+            asides.push_back(
+                {QT_TRANSLATE_NOOP("text", "But no heartbeat reaches %1 in time."), steps[i + 1].text.arguments});
     }
 }
 

@@ -23,7 +23,8 @@ Steps withoutAttempts(const Steps& steps);
 void dropFirstCandidacy(Steps& steps, const IsPinned& isPinned);
 /// "Cannot win" holds only until the next action. If the candidate wins that very term, it has just asked for votes.
 void takeBackFalseDefeats(Steps& steps);
-/// A leader that is back before any timeout is still too late if one comes before its next heartbeat.
+/// A leader that is back before any timeout is still too late if one comes before its next heartbeat. So is a
+/// healing.
 void takeBackFalseRescues(Steps& steps);
 /// A cut-off follower could begin an election. That goes unsaid if a crash comes first.
 void leaveOutOvertakenElections(Steps& steps);

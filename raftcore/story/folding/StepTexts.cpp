@@ -58,12 +58,15 @@ Keeping keepingOf(const StoryStep& step) {
     if (step.isAction() || step.text.source == kSent || tellsSendingAndCommit(step) ||
         step.text.source == kChangeIsStuck)
         return Keeping::longest;
+    if (step.text.source == kLosesQuorum)
+        return Keeping::usually;
     // A leader's stepping down is the cause of the next election.
     const bool isOnWay =
         (isRefusedForItsLog(step) || step.kind == Kind::caughtUp) && stepDownOf(forVideo(step)).empty();
-    return isOnWay || step.kind == Kind::stepsDown || step.text.source == kOfEarlierTerm ||
-                   step.text.source == kEndsJoint || step.text.source == kBeginsJoint ||
-                   step.text.source == kBeginsJointInShort
+    // A term that rises without a word puzzles less than a crown that comes from nowhere.
+    return isOnWay || step.kind == Kind::stepsDown || step.kind == Kind::noMajority ||
+                   step.text.source == kOfEarlierTerm || step.text.source == kEndsJoint ||
+                   step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort
                ? Keeping::briefly
                : Keeping::usually;
 }
@@ -198,7 +201,7 @@ static Text shortRefusalOf(const StoryStep& step) {
                                     ? QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so cannot win term %3.")
                                     : QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so cannot win."),
                                 each.arguments});
-        else if (each.source == kEndsInOlderTerm || each.source == kHasOlderTerm)
+        else if (each.source == kEndsInOlderTerm || (each.source == kHasOlderTerm && !says(step.text, kLacks)))
             addSentences(text, each);
     }
     return text;
@@ -220,10 +223,10 @@ static Text shortChangeOf(const StoryStep& step) {
 static bool needsItsAsides(const StoryStep& step) {
     return step.kind == Kind::lost || says(step.text, kCountsAtOnce) || says(step.text, kAppendsDuplicate) ||
            says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) ||
-           step.text.source == kAsksThroughLog || step.text.source == kLosesQuorum || step.text.source == kGoesOn ||
-           step.text.source == kGoesOnLong || says(step.text, kHeartbeatsGoOn) || says(step.text, kRemembersVote) ||
-           says(step.text, kChangeIsStuck) || says(step.text, kTermIsTaken) || says(step.text, kSwapFindsNothing) ||
-           says(step.text, kSwapFindsOther) || (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration) ||
+           step.text.source == kAsksThroughLog || step.text.source == kLosesQuorum ||
+           says(step.text, kHeartbeatsGoOn) || says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) ||
+           says(step.text, kTermIsTaken) || says(step.text, kSwapFindsNothing) || says(step.text, kSwapFindsOther) ||
+           (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration) ||
            std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal);
 }
 
@@ -234,6 +237,10 @@ Text shortestTextOf(const StoryStep& step) {
     if (text.source == kHasCaughtUp && says(step.text, kWaitsForNewEntry)) {
         text.source = kCatchesUpInShort;
         addSentences(text, {kWaitsInShort, step.text.next.back().arguments});
+        return text;
+    }
+    if (text.source == kGoesOn || text.source == kGoesOnLong) {
+        std::ranges::remove_copy_if(step.text.next, std::back_inserter(text.next), namesOldLeaders);
         return text;
     }
     if (needsItsAsides(step))

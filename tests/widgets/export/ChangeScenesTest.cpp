@@ -31,6 +31,12 @@ protected:
                {"event": 159, "time": 1058763, "do": "submit", "server": "leader", "command": "get seat"})",
             171, 3, kJoint);
     }
+    void actWriteDuringReplacement() {
+        act(write(300, "x=1") +
+                R"(, {"at": 500, "do": "changeConfiguration", "voters": [1, 2, 4, 5, 6], "method": "joint"}, )" +
+                write(540, "x=2") + ", " + write(1'500, "x=3"),
+            380, 5, kJoint);
+    }
     void actDemotionsAndCrashes() {
         act(R"({"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "learners": [5], "method": "joint"},
                {"at": 500, "do": "changeConfiguration", "voters": [2, 3, 4], "learners": [1, 5], "method": "joint"}, )" +
@@ -43,7 +49,8 @@ TEST_F(ChangeScenes, AChangeThatOnlyPreparesTheSceneShowsItsLearnerAndItsEnd) {
     actGrowthAndCrashes();
     EXPECT_EQ(history().stateAfter(stepWith("add S4").moment.events).server(4).persistent.log.lastIndex(), 0U);
     const ExportedStep end = stepWith("After a joint");
-    EXPECT_EQ(end.text, "S4 has caught up as a learner. After a joint configuration, S1, S2, S3 and S4 are the voters. "
+    EXPECT_EQ(end.text, "S4 has caught up as a learner. The change needs an old and a new majority. After a joint "
+                        "configuration, S1, S2, S3 and S4 are the voters. "
                         "A majority is now 3 of 4, not 2 of 3.");
     EXPECT_EQ(history().stateAfter(end.moment.events).committed().lastIndex(), 4U);
     EXPECT_FALSE(has(texts(), "begins a joint configuration")) << raft::listOf(texts(), "\n");
@@ -60,7 +67,8 @@ TEST_F(ChangeScenes, TheActionsAfterAChangeGetTheirOwnPanels) {
 TEST_F(ChangeScenes, DuringTheJointPhaseAVideoSaysThatTheLearnerHasCaughtUp) {
     actGrowthAndCrashes();
     const auto isJoint = [](const raft::Cluster& cluster) { return !cluster.server(3).configuration.outgoing.empty(); };
-    EXPECT_EQ(textsWhile(isJoint), std::set<std::string>{"S4 has caught up as a learner."});
+    EXPECT_EQ(textsWhile(isJoint),
+              std::set<std::string>{"S4 has caught up as a learner. The change needs an old and a new majority."});
 }
 
 TEST_F(ChangeScenes, ARunAboutChangesTellsThePhasesOfTheFirst) {
@@ -199,6 +207,27 @@ TEST_F(ChangeScenes, AKeyThatFillsItsLineLeavesTheSignToTheValue) {
     const Texts words = wordsOfFigure();
     EXPECT_GT(std::ranges::count(words, "acct7"), 0);
     EXPECT_FALSE(has(words, "…") || has(words, "only a part")) << raft::listOf(words, "\n");
+}
+
+TEST_F(ChangeScenes, AReplacementEndsByNamingBothServers) {
+    settings_.hasLegend = true;
+    act(write(300, "x=1") + ", " + stop(400, 1) +
+            R"(, {"at": 500, "do": "changeConfiguration", "voters": [2, 3, 4], "method": "joint"})",
+        110, 3, kJoint);
+    expectEverywhere("S4 has replaced S1.");
+    const std::string words = raft::listOf(wordsOfFigure(), " ");
+    EXPECT_TRUE(words.contains("a majority of S1, S2 and S3, and a majority of S2, S3 and S4")) << words;
+}
+
+TEST_F(ChangeScenes, AWriteDuringAChangeIsSaidToBeSo) {
+    actWriteDuringReplacement();
+    EXPECT_TRUE(stepWith("x=2").text.contains("Writes go on during the change."));
+    EXPECT_FALSE(stepWith("x=3").text.contains("Writes go on"));
+}
+
+TEST_F(ChangeScenes, ALearnerIsNotSaidToCatchUpLongAfterItHas) {
+    actWriteDuringReplacement();
+    EXPECT_FALSE(has(texts(), "S6 has caught up")) << raft::listOf(texts(), "\n");
 }
 
 } // namespace raftarium

@@ -196,4 +196,13 @@ TEST_F(ClientScenes, EachOfTheProgramsSentencesGetsAParagraph) {
     EXPECT_EQ(paragraphsOf("See Fig. 8 of the paper."), 1);
 }
 
+TEST_F(ClientScenes, TwoReadsAtOneServerSayHowTheyDiffer) {
+    act(write(385, "x=1") + R"(, {"at": 556, "do": "partition", "groups": [[2]]}, )" + write(576, "x=2") +
+            R"(, {"at": 787, "do": "read", "key": "x", "server": 2, "mode": "local"},
+               {"at": 897, "do": "read", "key": "x", "server": 2, "mode": "log"})",
+        100);
+    expectEverywhere("A client asks S2 for x, through the log. S2 does not lead, and refuses.");
+    EXPECT_TRUE(has(wordsOfSlides(), "client to S2: local get x"));
+}
+
 } // namespace raftarium

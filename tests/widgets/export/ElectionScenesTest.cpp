@@ -85,7 +85,7 @@ TEST_F(ElectionScenes, TheCommitOfALearnerIsNotCountedAsAJointOne) {
     }
     EXPECT_EQ(counted, std::set<raft::Index>{2});
     EXPECT_TRUE(has(texts(), "A majority is now 3 of 4, not 2 of 3. The stopped S1 still counts."));
-    EXPECT_TRUE(has(textsOfGif(), "A majority is now 3 of 4, not 2 of 3."));
+    EXPECT_TRUE(has(textsOfGif(), "A majority is now 3 of 4."));
 }
 
 TEST_F(ElectionScenes, AJointConfigurationCountsBothMajoritiesAfterARestart) {

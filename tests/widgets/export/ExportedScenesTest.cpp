@@ -297,7 +297,7 @@ TEST_F(StepsOfExports, TheEndOfAJointPhaseIsToldOnce) {
     settings_.videoContent = VideoContent::story;
     settings_.length = 22;
     open(run_);
-    EXPECT_TRUE(has(textsOfGif(), "The change of members is committed")) << "that stays if time is short";
+    EXPECT_TRUE(has(textsOfGif(), "The change is committed")) << "that stays if time is short";
 }
 
 TEST_F(StepsOfExports, FaultsOfTwoKindsGetATitleThatNamesBoth) {

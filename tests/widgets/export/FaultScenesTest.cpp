@@ -13,6 +13,20 @@ protected:
                 write(308, "x=5") + R"(, {"at": 801, "do": "heal", "from": 1, "to": 3})",
             130, 4);
     }
+    void actPowerCut() {
+        act(write(441, "x=1") + R"(, {"at": 647, "do": "stop", "server": 1}, {"do": "stop", "server": 2},
+               {"do": "stop", "server": 3}, {"at": 680, "do": "restart", "server": 1}, {"do": "restart", "server": 2}, )" +
+                write(1'200, "y=2"),
+            120);
+    }
+    void actLyingDisk() {
+        settings_.endsOnOutcome = true;
+        act(R"({"at": 325.267, "do": "stop", "server": 2}, )" + write(408, "x=1") +
+                R"(, {"at": 688, "do": "stop", "server": 1, "lostEntries": 1}, {"at": 835, "do": "stop", "server": 3},
+               {"at": 846, "do": "restart", "server": 1}, {"at": 910, "do": "restart", "server": 2},
+               {"when": {"role": "leader"}, "do": "submit", "server": "leader", "command": "x=2"})",
+            85);
+    }
     void actEvenSplit() {
         act(R"({"at": 402.656, "do": "stop", "server": 1}, {"do": "submit", "server": 3, "command": "x=9"},
                {"at": 597.239, "do": "restart", "server": 1},
@@ -158,6 +172,43 @@ TEST_F(FaultScenes, ServersThatCatchUpTogetherEachGetAnArrow) {
             R"(, {"at": 603, "do": "restart", "server": 1}, {"do": "restart", "server": 2})",
         130, 5);
     EXPECT_EQ(arrowsOfStep("S1 and S2 have caught up. Each got x=1.").size(), 2U);
+}
+
+TEST_F(FaultScenes, ALogFadesAtTheRestartAndNotAtTheCrash) {
+    settings_.endsOnOutcome = true;
+    act(write(300, "x=1") + R"(, {"at": 500, "do": "stop", "server": 1}, )" + write(600, "x=2") +
+            R"(, {"at": 700, "do": "restart", "server": 1})",
+        90);
+    const auto lookAt = [this](const char* words) {
+        static_cast<void>(
+            source_->picture(stepWith(words).moment, source_->look({960, 540}, {scene::Part::stage}), true));
+        return scene::factsOf(source_->maker().frame()).find(1)->tail.front().state;
+    };
+    EXPECT_EQ(lookAt("goes down"), scene::EntryState::known);
+    EXPECT_EQ(lookAt("restart"), scene::EntryState::committed);
+}
+
+TEST_F(FaultScenes, APowerCutShowsTheValuesThatComeBack) {
+    settings_.endsOnOutcome = true;
+    actPowerCut();
+    const raft::Cluster before = history().stateAfter(stepWith("All servers have heard").moment.events);
+    EXPECT_EQ(before.server(1).lastApplied, 1U);
+    EXPECT_TRUE(has(wordsOfFigure(), "x=1, y=2")) << raft::listOf(wordsOfFigure(), "\n");
+}
+
+TEST_F(FaultScenes, APausedLeaderIsNotCalledSilentWhileItsEntryIsOnItsWay) {
+    act(write(373, "x=1") + R"(, {"do": "pause", "server": 3})", 36);
+    expectEverywhere("S3 is paused. It has already sent x=1, but no heartbeat follows.");
+}
+
+TEST_F(FaultScenes, ASlideKeepsThePlaceOfAnEntryThatADiskHasLost) {
+    actLyingDisk();
+    EXPECT_TRUE(has(wordsOfSlides(), "was x=1"));
+}
+
+TEST_F(FaultScenes, AFollowerWithTheNewLeadersLogHasNothingToCatchUpOn) {
+    actLyingDisk();
+    EXPECT_FALSE(has(texts(), "it got x=2")) << raft::listOf(texts(), "\n");
 }
 
 } // namespace raftarium

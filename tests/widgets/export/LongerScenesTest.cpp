@@ -419,7 +419,7 @@ TEST_F(LongerScenes, ANewLeaderLearnsOfItsPredecessorsLastCommitWithItsOwn) {
            {"event": 111, "time": 865392, "do": "submit", "server": "leader", "command": "set meal veg"},
            {"event": 156, "time": 1073515, "do": "restart", "server": 3})",
         192, 5);
-    EXPECT_TRUE(has(texts(), "The earlier commit of seat=Ann has survived. S5 had that in its log"));
+    EXPECT_TRUE(has(texts(), "The earlier commit of seat=Ann has survived. S5 could confirm it only"));
 }
 
 TEST_F(LongerScenes, AShortVideoKeepsAFailedElectionAndACommitButNoStraggler) {

@@ -96,7 +96,7 @@ TEST_F(MemberScenes, DroppingALaterStepKeepsTheMessagesOfAChange) {
     actTwoChangesAtOnce();
     const raft::EventIndex sending = stepWith("make S1 a learner").moment.events - 1;
     raft::StoryChoice choice;
-    choice.setTick(source_->timeline(), stepWith("a new majority have committed").moment, false);
+    choice.setTick(source_->timeline(), stepWith("a new majority commit").moment, false);
     open(raft::withStory(run_, choice));
     EXPECT_FALSE(gif().hidden.contains({sending, 2}));
 }

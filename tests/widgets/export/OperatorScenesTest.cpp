@@ -50,7 +50,7 @@ TEST_F(OperatorScenes, ReadsInAPartitionAreSeenBeforeItHeals) {
     actReadsOnBothSides();
     const Texts panels = texts(StepsFor::figure);
     EXPECT_TRUE(std::ranges::any_of(panels, [](const std::string& each) {
-        return each.ends_with("needs the leader. A client reads balance=40 from S3. This read went through the log.");
+        return each.ends_with("and refuses. A client reads balance=40 from S3. This read went through the log.");
     })) << raft::listOf(panels, "\n");
 }
 
@@ -150,7 +150,8 @@ TEST_F(OperatorScenes, ALeaderThatIsElectedAgainIsNoNewSourceOfItsOwnEntries) {
 
 TEST_F(OperatorScenes, AReadThatIsSentToTheLeaderNeedsNoFurtherReason) {
     act(write(300, "x=1") + R"(, {"at": 400, "do": "submit", "server": 1, "command": "get x"})", 40);
-    EXPECT_TRUE(stepWith("get x").text.ends_with("sends the client to S3.")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(stepWith("for x, through the log").text.ends_with("sends the client to S3."))
+        << raft::listOf(texts(), "\n");
 }
 
 TEST_F(OperatorScenes, AStoryWithValuesEndsWhenTheFollowersHaveThem) {

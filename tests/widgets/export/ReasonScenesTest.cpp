@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/history/scenario/Recording.h"
 #include "tests/widgets/export/ActedScenes.h"
 #include "widgets/export/Slideshow.h"
 

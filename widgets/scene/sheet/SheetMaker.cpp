@@ -129,7 +129,8 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     frames_.addRoleChange(*frame_, timeline_.branch());
     if (look.slide || state.isStill)
         frames_.addVictory(*frame_);
-    if (look.options.isOfStory)
+    // Beside the values, it is the point that a crash forgets them.
+    if (look.options.isOfStory && !look.options.showKeys)
         frames_.addLastCommitIndexes(*frame_);
     frame_->selected = state.selected;
     frame_->isStepping = look.slide ? state.isStill : !state.isPlaying && !state.isStill;

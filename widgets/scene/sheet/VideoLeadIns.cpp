@@ -234,11 +234,11 @@ static void addRejection(const ScriptStep& step, const raft::EventRecord& stepDo
         texts.push_back({stepDown.cause + 1, std::move(text)});
 }
 
-/// A leader that loses its crown before the first of these words would seem to time out while it leads.
-static void addEarlierStepDown(const raft::BranchHistory& history, raft::EventIndex from, const Words& words,
-                               LeadIns& texts) {
+/// A leader that loses its crown before the first words of a step would seem to time out while it leads.
+static void addEarlierStepDown(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex last,
+                               const Words& words, LeadIns& texts) {
     const auto event =
-        texts.empty() ? std::nullopt : firstMarked(history, from, texts.front().events - 1, raft::mark::kStepDown);
+        firstMarked(history, from, texts.empty() ? last : texts.front().events - 1, raft::mark::kStepDown);
     if (!event)
         return;
     const raft::ServerId id = history.record(*event).server;
@@ -318,7 +318,7 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
         addRepair(timeline, from, last, words, texts);
     }
     if (step.parts.stepDown.empty())
-        addEarlierStepDown(history, from, words, texts);
+        addEarlierStepDown(history, from, last, words, texts);
     if ((outcome.marks & raft::mark::kStepDown) != 0 && outcome.cause >= from && outcome.cause < last)
         addRejection(step, outcome, history, words, texts);
     if (const auto stepDown = history.previous(last, {raft::mark::kStepDown});

@@ -220,6 +220,11 @@ private:
                (!mustWait && step.parts.original.starts_with(leadIn.text));
     }
 
+    /// Whether what leads to a step is seen.
+    [[nodiscard]] bool playsWay(const ScriptStep& step) const {
+        return !step.has(Cut::way) || waysWithoutWords_.contains(step.events);
+    }
+
     /// Makes the beats of a step, as far as it is not cut.
     void addBeats(ScriptStep step, const LeadIns& leadIns) {
         std::string& text = step.text.main;
@@ -231,7 +236,9 @@ private:
         // down is a part of the text that the author has replaced.
         std::string before;
         std::string listed;
-        bool isShown = false;
+        bool isShown = step.has(Cut::way) && playsWay(step) && !leadIns.empty();
+        if (isShown)
+            beats_.push_back({leadIns.front().events, step.text});
         for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
             const std::string earlier = step.isReworded ? "" : before;
             if (!each.brief.empty() && step.has(Cut::aside) && !beats_.empty()) {
@@ -280,7 +287,7 @@ private:
             return !each.has(Cut::step) && wayOf(history_.record(event)).first == each.events - 1;
         });
         return next == steps_.end() || isOfEarlier || (next + 1 == steps_.end() && endsEarlier()) ||
-               (!next->has(Cut::way) && !next->has(Cut::step) &&
+               (playsWay(*next) && !next->has(Cut::step) &&
                 std::none_of(plan_.unticked.begin(), plan_.unticked.end(), isAhead));
     }
 
@@ -362,7 +369,9 @@ private:
                 beat.still = stays ? 0 : std::max(0.0, reading - read - beat.moves);
             read = stays ? read + beat.still + beat.moves : 0;
         }
-        beats_.back().still = std::max(beats_.back().still, kLastStill);
+        // A text that has stayed while its commit has spread is read by then.
+        const bool isRead = beats_.back().goesOn && beats_.size() > 1 && beats_[beats_.size() - 2].moves > 1;
+        beats_.back().still = std::max(beats_.back().still, isRead ? kLastStill - 1 : kLastStill);
     }
     /// Gives each way between two texts at most this many seconds, and lets the reading go on meanwhile.
     void hurry(double most) {
@@ -378,6 +387,17 @@ private:
     /// A scene with many actions may take longer than usual for its steps, but not for asides or slow messages.
     [[nodiscard]] double aimedLength() const {
         return std::min(std::max(ScriptPlan().longest, plan_.shortest), plan_.longest);
+    }
+
+    /// A victory or a commit without time for words on its way can still play, under its own text. A jump would turn a
+    /// follower into a leader.
+    void playWayIfItFits(const ScriptStep& step) {
+        if (playsWay(step) ||
+            (history_.record(step.events - 1).marks & (raft::mark::kLeader | raft::mark::kCommit)) == 0)
+            return;
+        waysWithoutWords_.insert(step.events);
+        if (!fits(kFirstDeepRound))
+            waysWithoutWords_.erase(step.events);
     }
 
     /// Cuts until the video is short enough. Then it takes back the cuts for which there is time after all.
@@ -406,8 +426,13 @@ private:
             step->cuts.erase(cut);
             if (!fits(order.first))
                 step->cuts.insert(cut);
+            if (cut == Cut::way)
+                playWayIfItFits(*step);
             hasGap = hasGap || step->has(Cut::step);
         }
+        // Once the author has ticked something, the steps come with their cuts.
+        for (const ScriptStep& step : steps_)
+            playWayIfItFits(step);
     }
 
     /// Other words for one step must not change what is said of the others. So the cuts are those for the program's
@@ -492,6 +517,8 @@ private:
     VideoNews news_;
     /// For the moment of each text, the last event count at which it is true.
     std::map<raft::EventIndex, raft::EventIndex> ends_;
+    /// The moments of steps whose way is cut, but plays under their own text.
+    std::set<raft::EventIndex> waysWithoutWords_;
     /// What is left of the steps after their cuts.
     std::vector<ScriptStep> told_;
     Beats beats_;

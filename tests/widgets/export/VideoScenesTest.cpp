@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/Sizes.h"
+#include "tests/support/runs/RandomScene.h"
+#include "tests/widgets/export/ActedScenes.h"
+
+// Scenes that have more to tell than a video has time for. What it passes over must not look like a broken rule.
+
+namespace raftarium {
+
+class VideoScenes : public ActedScenes {
+protected:
+    VideoScenes() { settings_.endsOnOutcome = true; }
+
+    void actBadLink() {
+        act(write(355, "x=1") +
+                R"(, {"at": 533.841, "do": "cut", "from": 2, "to": 3}, {"at": 1323, "do": "healAll"}, )" +
+                write(1561, "x=2"),
+            187);
+    }
+    void actLateHealing() {
+        act(write(398, "x=1") +
+                R"(, {"at": 555.374, "do": "cut", "from": 2, "to": 3}, {"at": 1403.849, "do": "healAll"}, )" +
+                write(1751, "x=2"),
+            220);
+    }
+    /// The servers that lead in one frame of the GIF, and are candidates in the next.
+    Texts leadersThatSeemToTimeOut() {
+        Texts names;
+        const scene::VideoScript video = gif();
+        for (std::size_t i = 1; i < video.frames.size(); ++i) {
+            if (video.frames[i - 1].events == video.frames[i].events)
+                continue;
+            const raft::Cluster before = history().stateAfter(video.frames[i - 1].events);
+            const raft::Cluster after = history().stateAfter(video.frames[i].events);
+            for (const raft::Host& host : before.hosts()) {
+                if (host.server.state().role == raft::Role::leader &&
+                    after.server(host.id()).role == raft::Role::candidate)
+                    names.push_back(before.nameOf(host.id()) +
+                                    " under: " + video.texts.at(video.frames[i].text - 1).main);
+            }
+        }
+        return names;
+    }
+};
+
+TEST_F(VideoScenes, ALeaderStepsDownBeforeItAsksForVotesAgain) {
+    actBadLink();
+    EXPECT_EQ(leadersThatSeemToTimeOut(), Texts());
+    EXPECT_TRUE(has(textsOfGif(), "S2 hears of term 3, and steps down.")) << raft::listOf(textsOfGif(), "\n");
+}
+
+TEST_F(VideoScenes, WhereThereIsTimeNoLeaderSeemsToTimeOut) {
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(100); ++seed) {
+        open(tests::randomScene(seed, tests::Faults::alsoCutsAndPauses));
+        // Where leaders change too often for forty seconds, a video has to jump from one to the next.
+        if (std::ranges::any_of(gif().steps, [](const scene::ScriptStep& each) { return each.has(scene::Cut::way); }))
+            continue;
+        EXPECT_EQ(leadersThatSeemToTimeOut(), Texts()) << "seed " << seed << "\n" << raft::listOf(textsOfGif(), "\n");
+    }
+}
+
+TEST_F(VideoScenes, TheFirstTakeoverAfterACutHasItsOwnPanel) {
+    actBadLink();
+    EXPECT_TRUE(has(texts(StepsFor::figure), "S2 wins term 2 with the vote of S1."))
+        << raft::listOf(texts(StepsFor::figure), "\n");
+}
+
+TEST_F(VideoScenes, AFailedCandidacyGoesBeforeAChangeOfLeaderDoes) {
+    act(write(300, "x=1") + R"(, {"at": 450, "do": "partition", "groups": [[3, 4]]},
+        {"at": 470, "do": "submit", "server": 3, "command": "x=2"}, )" +
+            write(1300, "x=3") + R"(, {"at": 1500, "do": "healAll"})",
+        264, 5, R"({"checkQuorum": true})");
+    expectEverywhere("With CheckQuorum, S3 steps down");
+    expectEverywhere("S2 wins term 3");
+}
+
+TEST_F(VideoScenes, TwoChangesAndAnElectionLeaveTimeForTheJointPhase) {
+    act(write(335, "x=1") + R"(, {"at": 506, "do": "addServer", "server": 4, "voting": true},
+        {"at": 799, "do": "removeServer", "server": 3}, {"at": 1242, "do": "stop", "server": 3}, )" +
+            write(1374, "x=2"),
+        223, 3, R"({"jointConsensus": true})");
+    const Texts told = textsOfGif();
+    for (const char* words : {"needs an old and a new majority", "S4 is now a voter", "S3 no longer counts itself"})
+        EXPECT_TRUE(has(told, words)) << raft::listOf(told, "\n");
+}
+
+TEST_F(VideoScenes, AnElectionWithoutTimeForWordsStillPlays) {
+    actLateHealing();
+    const auto asksForTerm4 = [](const raft::Cluster& cluster) {
+        return cluster.server(2).role == raft::Role::candidate && cluster.server(2).persistent.currentTerm == 4;
+    };
+    EXPECT_EQ(textsWhile(asksForTerm4),
+              std::set<std::string>{"So the leader keeps changing. S2 wins term 4. S3 still acts as leader."});
+    EXPECT_EQ(leadersThatSeemToTimeOut(), Texts());
+}
+
+TEST_F(VideoScenes, AHealingThatComesTooLateIsSaidToBeSo) {
+    actLateHealing();
+    EXPECT_TRUE(stepWith("heals").text.ends_with("The network heals. But no heartbeat reaches S3 in time."));
+}
+
+TEST_F(VideoScenes, ALeaderIsNotSaidToStepDownBesideItsNextCrown) {
+    actLateHealing();
+    const Texts panels = texts(StepsFor::figure);
+    const auto victory =
+        std::ranges::find_if(panels, [](const std::string& each) { return each.contains("wins term 5"); });
+    ASSERT_NE(victory, panels.end());
+    EXPECT_FALSE(victory->contains("S3 steps down")) << *victory;
+}
+
+TEST_F(VideoScenes, AnOutageThatNoClientCouldNoticeHasNoBox) {
+    actLateHealing();
+    EXPECT_FALSE(has(wordsOfFigure(), "outage"));
+}
+
+} // namespace raftarium
