@@ -8756,10 +8756,6 @@ Szenario: %3
         <translation>%1 von %2 s</translation>
     </message>
     <message>
-        <source>Tick the steps to show, or double-click one to reword it. Both hold for every format.</source>
-        <translation>Hake die Schritte an, die erscheinen sollen, oder ändere einen mit Doppelklick. Beides gilt für jedes Format.</translation>
-    </message>
-    <message>
         <source>Steps</source>
         <translation>Schritte</translation>
     </message>
@@ -8778,6 +8774,10 @@ Szenario: %3
     <message>
         <source>Type one to show it</source>
         <translation>Eintippen, um ihn zu zeigen</translation>
+    </message>
+    <message>
+        <source>Tick the steps to show, or double-click one to reword it. Both hold for every format. A video first says what leads up to a step.</source>
+        <translation>Hake die Schritte an, die erscheinen sollen, oder ändere einen mit Doppelklick. Beides gilt für jedes Format. Ein Video sagt zuerst, was zu einem Schritt führt.</translation>
     </message>
 </context>
 <context>
@@ -30939,10 +30939,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 erfährt durch %3 von Term %2 und tritt zurück.</translation>
     </message>
     <message>
-        <source>Entry %1 is joint: it has the old and the new voters.</source>
-        <translation>Eintrag %1 („joint“) hat die alten und die neuen Wähler.</translation>
-    </message>
-    <message>
         <source>Entry %1: %2 without a vote.</source>
         <translation>Eintrag %1: %2 ohne Stimme.</translation>
     </message>
@@ -31087,10 +31083,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 zählt sich nicht mehr mit, bleibt aber Leader, bis sie committet ist.</translation>
     </message>
     <message>
-        <source>%1 catches up: it gets %2.</source>
-        <translation>%1 holt auf: Er bekommt %2.</translation>
-    </message>
-    <message>
         <source>%1 no longer hears its leader, but reaches enough others for an election.</source>
         <translation>%1 hört seinen Leader nicht mehr, erreicht aber genug andere für eine Wahl.</translation>
     </message>
@@ -31168,16 +31160,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 haben %2, das sind zu wenige für einen Commit.</translation>
     </message>
     <message>
-        <source>%1 begins a joint configuration of the old and the new voters.</source>
-        <translation>%1 beginnt eine gemeinsame Konfiguration der alten und der neuen Wähler.</translation>
-    </message>
-    <message>
         <source>Now there is a match, and the missing entries follow.</source>
         <translation>Jetzt passt es, und die fehlenden Einträge folgen.</translation>
-    </message>
-    <message>
-        <source>So it goes on.</source>
-        <translation>So geht es weiter.</translation>
     </message>
     <message>
         <source>So it goes on, with %1 more leaders.</source>
@@ -32463,10 +32447,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 hat jetzt das Log des Leaders: Er hat %2 bekommen.</translation>
     </message>
     <message>
-        <source>Such a read goes through the log, so it needs the leader.</source>
-        <translation>Ein solches Lesen geht über das Log und braucht daher den Leader.</translation>
-    </message>
-    <message>
         <source>%1 go down.</source>
         <translation>%1 fallen aus.</translation>
     </message>
@@ -32527,10 +32507,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Änderung der Mitglieder ist committet: %1 ist der einzige Wähler.</translation>
     </message>
     <message>
-        <source>An old and a new majority have committed the joint configuration, so %1 appends the new one.</source>
-        <translation>Eine alte und eine neue Mehrheit haben die gemeinsame Konfiguration committet, also hängt %1 die neue an.</translation>
-    </message>
-    <message>
         <source>The change of members is committed: %1 are the voters.</source>
         <translation>Die Änderung der Mitglieder ist committet: %1 sind die Wähler.</translation>
     </message>
@@ -32587,8 +32563,77 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Dann ist die frühere Änderung committet: %1 sind die Wähler.</translation>
     </message>
     <message>
-        <source>The earlier commit of %2 has survived. %1 had that in its log, and needed an entry of its own term to confirm it.</source>
-        <translation>Der frühere Commit von %2 ist erhalten geblieben. %1 hatte das in seinem Log und brauchte einen Eintrag aus dem eigenen Term, um es zu bestätigen.</translation>
+        <source>Writes go on during the change.</source>
+        <translation>Während der Änderung wird weiter geschrieben.</translation>
+    </message>
+    <message>
+        <source>The change is committed: %2 has replaced %3.</source>
+        <translation>Die Änderung ist committet: %2 hat %3 ersetzt.</translation>
+    </message>
+    <message>
+        <source>The change is committed: %2 is now a voter.</source>
+        <translation>Die Änderung ist committet: %2 ist jetzt Wähler.</translation>
+    </message>
+    <message>
+        <source>The change is committed: %3 is no longer a voter.</source>
+        <translation>Die Änderung ist committet: %3 ist kein Wähler mehr.</translation>
+    </message>
+    <message>
+        <source>A majority is now %1 of %2.</source>
+        <translation>Eine Mehrheit sind jetzt %1 von %2.</translation>
+    </message>
+    <message>
+        <source>The change needs an old and a new majority.</source>
+        <translation>Die Änderung braucht eine alte und eine neue Mehrheit.</translation>
+    </message>
+    <message>
+        <source>But no heartbeat reaches %1 in time.</source>
+        <translation>Aber kein Heartbeat erreicht %1 rechtzeitig.</translation>
+    </message>
+    <message>
+        <source>%1 begins a joint configuration, which needs an old and a new majority.</source>
+        <translation>%1 beginnt eine gemeinsame Konfiguration, die eine alte und eine neue Mehrheit braucht.</translation>
+    </message>
+    <message>
+        <source>%1 no longer counts itself, but leads until the change is committed.</source>
+        <translation>%1 zählt sich nicht mehr mit, führt aber, bis die Änderung committet ist.</translation>
+    </message>
+    <message>
+        <source>An old and a new majority commit the joint configuration, so %1 appends the new one.</source>
+        <translation>Eine alte und eine neue Mehrheit committen die gemeinsame Konfiguration, also hängt %1 die neue an.</translation>
+    </message>
+    <message>
+        <source>%2 has replaced %3.</source>
+        <translation>%2 hat %3 ersetzt.</translation>
+    </message>
+    <message>
+        <source>So the leader keeps changing.</source>
+        <translation>So wechselt der Leader immer wieder.</translation>
+    </message>
+    <message>
+        <source>%1 catches up on %2.</source>
+        <translation>%1 holt %2 nach.</translation>
+    </message>
+    <message>
+        <source>The earlier commit of %2 has survived. %1 could confirm it only with an entry of its own term.</source>
+        <translation>Der frühere Commit von %2 ist erhalten geblieben. %1 konnte ihn erst mit einem Eintrag aus dem eigenen Term bestätigen.</translation>
+    </message>
+    <message>
+        <source>%1 has already sent %2, but no heartbeat follows.</source>
+        <translation>%1 hat %2 schon gesendet, aber es folgt kein Heartbeat.</translation>
+    </message>
+    <message>
+        <source>All servers have heard of that commit, and have applied it.</source>
+        <translation>Alle Server haben von diesem Commit erfahren und ihn angewendet.</translation>
+    </message>
+    <message>
+        <source>Entry %1 is joint: it needs a majority of %3, and a majority of %2.</source>
+        <translation>Eintrag %1 („joint“) braucht eine Mehrheit von %3 und eine Mehrheit von %2.</translation>
+    </message>
+    <message>
+        <source>local %1</source>
+        <extracomment>%1 is a read, such as &quot;get x&quot;, that a server answers from its own state</extracomment>
+        <translation>lokal %1</translation>
     </message>
 </context>
 </TS>

@@ -8741,10 +8741,6 @@ Scenario: %3
         <translation>第 %1 秒，共 %2 秒</translation>
     </message>
     <message>
-        <source>Tick the steps to show, or double-click one to reword it. Both hold for every format.</source>
-        <translation>勾选要显示的步骤，或双击改写。两者都适用于所有格式。</translation>
-    </message>
-    <message>
         <source>Steps</source>
         <translation>步骤</translation>
     </message>
@@ -8763,6 +8759,10 @@ Scenario: %3
     <message>
         <source>Type one to show it</source>
         <translation>输入后即会显示</translation>
+    </message>
+    <message>
+        <source>Tick the steps to show, or double-click one to reword it. Both hold for every format. A video first says what leads up to a step.</source>
+        <translation>勾选要显示的步骤，或双击改写。两者都适用于所有格式。视频会先说明每一步的由来。</translation>
     </message>
 </context>
 <context>
@@ -30907,10 +30907,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 从 %3 得知任期 %2，于是退位。</translation>
     </message>
     <message>
-        <source>Entry %1 is joint: it has the old and the new voters.</source>
-        <translation>条目 %1 是联合配置（joint）：包含旧的和新的投票成员。</translation>
-    </message>
-    <message>
         <source>Entry %1: %2 without a vote.</source>
         <translation>条目 %1：%2 没有投票权。</translation>
     </message>
@@ -31055,10 +31051,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 不再把自己计算在内，但在它提交之前仍是领导者。</translation>
     </message>
     <message>
-        <source>%1 catches up: it gets %2.</source>
-        <translation>%1 追上来：它得到 %2。</translation>
-    </message>
-    <message>
         <source>%1 no longer hears its leader, but reaches enough others for an election.</source>
         <translation>%1 收不到领导者的消息，但能联系到足够多的服务器来进行选举。</translation>
     </message>
@@ -31136,16 +31128,8 @@ Click to go to the event that wrote it.</source>
         <translation>%1 持有 %2，数量不足以提交。</translation>
     </message>
     <message>
-        <source>%1 begins a joint configuration of the old and the new voters.</source>
-        <translation>%1 开始一个由新旧投票成员组成的联合配置。</translation>
-    </message>
-    <message>
         <source>Now there is a match, and the missing entries follow.</source>
         <translation>现在对上了，缺少的条目随后送到。</translation>
-    </message>
-    <message>
-        <source>So it goes on.</source>
-        <translation>如此反复。</translation>
     </message>
     <message>
         <source>So it goes on, with %1 more leaders.</source>
@@ -32431,10 +32415,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 现在有了领导者的日志：它收到了 %2。</translation>
     </message>
     <message>
-        <source>Such a read goes through the log, so it needs the leader.</source>
-        <translation>这种读取要经过日志，所以需要领导者。</translation>
-    </message>
-    <message>
         <source>%1 go down.</source>
         <translation>%1 停机。</translation>
     </message>
@@ -32495,10 +32475,6 @@ Click to go to the event that wrote it.</source>
         <translation>成员变更已提交：%1 是唯一的投票成员。</translation>
     </message>
     <message>
-        <source>An old and a new majority have committed the joint configuration, so %1 appends the new one.</source>
-        <translation>联合配置已由新旧两个多数派提交，所以 %1 追加新配置。</translation>
-    </message>
-    <message>
         <source>The change of members is committed: %1 are the voters.</source>
         <translation>成员变更已提交：投票成员是 %1。</translation>
     </message>
@@ -32555,8 +32531,77 @@ Click to go to the event that wrote it.</source>
         <translation>随后，先前的变更已提交：投票成员是 %1。</translation>
     </message>
     <message>
-        <source>The earlier commit of %2 has survived. %1 had that in its log, and needed an entry of its own term to confirm it.</source>
-        <translation>%2 早已提交，而且保留了下来。%1 的日志里一直有它，但需要自己任期的条目才能确认。</translation>
+        <source>Writes go on during the change.</source>
+        <translation>变更期间写入照常进行。</translation>
+    </message>
+    <message>
+        <source>The change is committed: %2 has replaced %3.</source>
+        <translation>变更已提交：%2 取代了 %3。</translation>
+    </message>
+    <message>
+        <source>The change is committed: %2 is now a voter.</source>
+        <translation>变更已提交：%2 现在是投票成员。</translation>
+    </message>
+    <message>
+        <source>The change is committed: %3 is no longer a voter.</source>
+        <translation>变更已提交：%3 不再是投票成员。</translation>
+    </message>
+    <message>
+        <source>A majority is now %1 of %2.</source>
+        <translation>现在多数派是 %2 个中的 %1 个。</translation>
+    </message>
+    <message>
+        <source>The change needs an old and a new majority.</source>
+        <translation>这次变更需要新旧两个多数派。</translation>
+    </message>
+    <message>
+        <source>But no heartbeat reaches %1 in time.</source>
+        <translation>但没有心跳及时到达 %1。</translation>
+    </message>
+    <message>
+        <source>%1 begins a joint configuration, which needs an old and a new majority.</source>
+        <translation>%1 开始一个联合配置，它需要新旧两个多数派。</translation>
+    </message>
+    <message>
+        <source>%1 no longer counts itself, but leads until the change is committed.</source>
+        <translation>%1 不再把自己算在内，但在变更提交之前仍是领导者。</translation>
+    </message>
+    <message>
+        <source>An old and a new majority commit the joint configuration, so %1 appends the new one.</source>
+        <translation>新旧两个多数派提交了联合配置，所以 %1 追加新配置。</translation>
+    </message>
+    <message>
+        <source>%2 has replaced %3.</source>
+        <translation>%2 取代了 %3。</translation>
+    </message>
+    <message>
+        <source>So the leader keeps changing.</source>
+        <translation>领导者就这样不断更换。</translation>
+    </message>
+    <message>
+        <source>%1 catches up on %2.</source>
+        <translation>%1 补上了 %2。</translation>
+    </message>
+    <message>
+        <source>The earlier commit of %2 has survived. %1 could confirm it only with an entry of its own term.</source>
+        <translation>%2 早已提交，而且保留了下来。%1 要有自己任期的条目才能确认这一点。</translation>
+    </message>
+    <message>
+        <source>%1 has already sent %2, but no heartbeat follows.</source>
+        <translation>%1 已经发出 %2，但之后不再有心跳。</translation>
+    </message>
+    <message>
+        <source>All servers have heard of that commit, and have applied it.</source>
+        <translation>所有服务器都已得知这次提交，并已应用。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is joint: it needs a majority of %3, and a majority of %2.</source>
+        <translation>条目 %1 是联合配置（joint）：既需要 %3 中的多数，也需要 %2 中的多数。</translation>
+    </message>
+    <message>
+        <source>local %1</source>
+        <extracomment>%1 is a read, such as &quot;get x&quot;, that a server answers from its own state</extracomment>
+        <translation>本地 %1</translation>
     </message>
 </context>
 </TS>
