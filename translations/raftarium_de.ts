@@ -32572,11 +32572,11 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>The change is committed: %2 is now a voter.</source>
-        <translation>Die Änderung ist committet: %2 ist jetzt Wähler.</translation>
+        <translation>Die Änderung ist committet: %2 ist jetzt stimmberechtigt.</translation>
     </message>
     <message>
         <source>The change is committed: %3 is no longer a voter.</source>
-        <translation>Die Änderung ist committet: %3 ist kein Wähler mehr.</translation>
+        <translation>Die Änderung ist committet: %3 ist nicht mehr stimmberechtigt.</translation>
     </message>
     <message>
         <source>A majority is now %1 of %2.</source>
@@ -32596,7 +32596,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>%1 no longer counts itself, but leads until the change is committed.</source>
-        <translation>%1 zählt sich nicht mehr mit, führt aber, bis die Änderung committet ist.</translation>
+        <translation>%1 zählt sich nicht mehr mit, bleibt aber Leader, bis die Änderung committet ist.</translation>
     </message>
     <message>
         <source>An old and a new majority commit the joint configuration, so %1 appends the new one.</source>
