@@ -9,6 +9,7 @@
 #include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/FoldedChanges.h"
 #include "raftcore/story/folding/FoldedElections.h"
+#include "raftcore/story/folding/FoldedRepairs.h"
 #include "raftcore/story/folding/Shortening.h"
 #include "raftcore/story/folding/StepTexts.h"
 
@@ -212,124 +213,7 @@ Steps withUnheardCommandsAsOne(const Steps& steps, const IsPinned& isPinned) {
     return mergedRuns(steps, continues, [](StepRun run) { return joined(run, Kind::stuck); });
 }
 
-// ---- Repairs.
-
-/// What each server that catches up in these steps has deleted for that. Empty if it is not the same for all.
-std::string deletedByAll(StepRun run) {
-    std::set<std::string> all;
-    for (const StoryStep& step : run) {
-        const std::vector<Text>& asides = step.text.next;
-        if (step.kind == Kind::caughtUp)
-            all.insert(!asides.empty() && asides.front().source == kHasDeleted ? asides.front().arguments.back() : "");
-    }
-    return all.size() == 1 ? *all.begin() : std::string();
-}
-
-/// Says what several servers have got, if nothing else is said of them. Where that differs, it names only two.
-Text gainsText(StepRun run) {
-    const auto isPlain = [](const StoryStep& each) {
-        return each.text.source == kHasCaughtUp && each.text.next.empty();
-    };
-    const auto differ = [](const StoryStep& a, const StoryStep& b) { return a.commands != b.commands; };
-    if (!std::all_of(run.begin(), run.end(), isPlain))
-        return {};
-    if (std::adjacent_find(run.begin(), run.end(), differ) == run.end())
-        return {QT_TRANSLATE_NOOP("text", "Each got %1."), {run[0].text.arguments[1]}};
-    if (run.size() != 2)
-        return {};
-    return {QT_TRANSLATE_NOOP("text", "Each got only what it lacked: %1 got %2, and %3 got %4."),
-            {run[0].text.arguments[0], run[0].text.arguments[1], run[1].text.arguments[0], run[1].text.arguments[1]}};
-}
-
-/// A catch-up by which a command is lost. The conflict is the news then.
-Text replacementText(const Text& catchUp, const Text& loss) {
-    const auto deletion = std::find_if(catchUp.next.begin(), catchUp.next.end(),
-                                       [](const Text& each) { return each.source == kHasDeleted; });
-    Text text = firstSentenceOf(catchUp);
-    if (catchUp.source == kHasCaughtUp && deletion != catchUp.next.end())
-        text = {QT_TRANSLATE_NOOP("text", "The logs conflict, so %1 deletes %3 and takes %2 instead."),
-                {catchUp.arguments[0], catchUp.arguments[1], deletion->arguments.back()}};
-    const bool isPlain = loss.source == kIsHeldNowhere && says(loss, kWasNeverCommitted);
-    addSentences(text, isPlain
-                           ? Text(QT_TRANSLATE_NOOP("text", "%1 was never committed, and is now lost."), loss.arguments)
-                           : loss);
-    return text;
-}
-
-StoryStep repairsAsOne(StepRun run, const Cluster& names) {
-    ServerSet repaired;
-    Steps parts;
-    Steps lost;
-    for (const StoryStep& step : run) {
-        if (step.kind == Kind::caughtUp)
-            repaired.insert(step.servers.front());
-        else if (step.kind != Kind::detail)
-            (step.kind == Kind::lost ? lost : parts).push_back(step);
-    }
-    StoryStep all = unionOf(run, !lost.empty() ? Kind::lost : repaired.empty() ? run.back().kind : Kind::caughtUp);
-    // A detail at the end is not told, so the picture must not be that of its moment.
-    for (const StoryStep& step : run) {
-        if (step.kind != Kind::detail)
-            std::tie(all.event, all.time) = std::tie(step.event, step.time);
-    }
-    all.kind = all.kind == Kind::detail && !parts.empty() ? parts.back().kind : all.kind;
-    ServerSet deposed;
-    for (const StoryStep& step : parts)
-        deposed.insert(step.servers.front());
-    // The first may have heard of another term than the one in the picture.
-    if (deposed.size() > 1 &&
-        std::all_of(parts.begin(), parts.end(), [](const StoryStep& each) { return tellsWhoDeposes(each.text); }))
-        parts = {{.text = {kHearOfHigherTerm, {serverNames(deposed, names)}}}};
-    for (StoryStep& step : parts) {
-        // The picture shows the message that repairs the log, and not that request or refusal.
-        if (step.text.source == kHearsOfTermLate && !repaired.empty())
-            step.text.source = kHearsOfTerm;
-        else if (step.text.source == kRejectsOldLeader && !repaired.empty())
-            step.text.source = kHearsOfTermFrom;
-        addSentences(all.text, step.text);
-    }
-    for (const StoryStep& step : run) {
-        if (step.kind != Kind::caughtUp || repaired.size() != 1)
-            continue;
-        if (lost.size() == 1 && step.text.source == kHasCaughtUp && says(step.text, kHasDeleted)) {
-            addSentences(all.text, replacementText(step.text, lost.front().text));
-            return all;
-        }
-        addSentences(all.text, all.text.empty() ? step.text : afterOtherSentences(step.text));
-    }
-    if (repaired.size() > 1)
-        addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
-    if (repaired.size() > 1 && lost.empty() && parts.empty())
-        addSentences(all.text, gainsText(run));
-    if (const std::string commands = deletedByAll(run); repaired.size() > 1 && lost.empty() && !commands.empty())
-        addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They have deleted %1 because of a conflict."), {commands}});
-    if (repaired.size() > 1 && says(run.back().text, kWaitsForNewEntry))
-        addSentences(all.text, run.back().text.next.back());
-    if (lost.size() == 1)
-        addSentences(all.text, lost.front().text);
-    else if (!lost.empty())
-        addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 are lost."),
-                                {commandNames(unionOf(lost, Kind::lost).commands, Place::atBeginning)}});
-    return all.text.empty() ? run.back() : all;
-}
-
-Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
-    constexpr Time kSoon = 200'000;
-    const auto isRepair = [](const StoryStep& step) {
-        return step.kind == Kind::caughtUp || step.kind == Kind::stepsDown || step.kind == Kind::lost;
-    };
-    const auto continues = [&](StepRun run, const StoryStep& next) {
-        // The refusal of an old leader's message is only how it hears of the new term.
-        const bool isPart =
-            isRepair(run.back()) || (run.back().text.source == kOldLeaderRefused && next.kind == Kind::stepsDown);
-        // A candidate that has just caught up begins something new.
-        return isPart &&
-               (next.kind != Kind::stepsDown || next.servers.size() == 1 || run.back().kind != Kind::caughtUp) &&
-               (isRepair(next) || (next.kind == Kind::detail && next.text.source == kOldLeaderRefused)) &&
-               next.time - run.back().time < kSoon && !(run.size() == 1 && run.front().kind == Kind::lost);
-    };
-    return mergedRuns(steps, continues, [&names](StepRun run) { return repairsAsOne(run, names); });
-}
+// ---- Repetitions.
 
 /// The same often happens to several servers. Both sentences have those as their first argument, and the server at the
 /// other end of their messages as their second.
