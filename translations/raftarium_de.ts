@@ -30959,10 +30959,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>hier stand vorher ein Eintrag aus Term %1</translation>
     </message>
     <message>
-        <source>From now on, only the new voters count.</source>
-        <translation>Von jetzt an zählen nur noch die neuen Stimmberechtigten.</translation>
-    </message>
-    <message>
         <source>Its heartbeats still reach the others, so they begin no election.</source>
         <translation>Seine Heartbeats erreichen die anderen noch, also beginnen sie keine Wahl.</translation>
     </message>
@@ -31597,10 +31593,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 takes a snapshot of its state, and discards its log up to entry %2.</source>
         <translation>%1 legt einen Snapshot seines Zustands an und verwirft sein Log bis Eintrag %2.</translation>
-    </message>
-    <message>
-        <source>The leader has sent the snapshot, because it had discarded entries that %1 lacked.</source>
-        <translation>Der Leader hat den Snapshot geschickt, weil er Einträge verworfen hatte, die %1 fehlten.</translation>
     </message>
     <message>
         <source>A majority holds %2, but %1 does not know that, and cannot commit yet.</source>
@@ -32531,10 +32523,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 konkurrieren in Term %2.</translation>
     </message>
     <message>
-        <source>Entry %1: the leader has counted %2 of %3 old and %4 of %5 new voters.</source>
-        <translation>Eintrag %1: Der Leader hat %2 von %3 alten und %4 von %5 neuen Wählern gezählt.</translation>
-    </message>
-    <message>
         <source>The new leader holds %1, which was on its way at the crash.</source>
         <translation>Der neue Leader hat %1, das beim Absturz noch unterwegs war.</translation>
     </message>
@@ -32634,6 +32622,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>local %1</source>
         <extracomment>%1 is a read, such as &quot;get x&quot;, that a server answers from its own state</extracomment>
         <translation>lokal %1</translation>
+    </message>
+    <message>
+        <source>So it is up to date.</source>
+        <translation>Es ist also aktuell.</translation>
+    </message>
+    <message>
+        <source>The leader no longer has the entries that %1 lacked.</source>
+        <translation>Der Leader hat die Einträge nicht mehr, die %1 fehlten.</translation>
+    </message>
+    <message>
+        <source>From now on, a majority of %1 is enough.</source>
+        <translation>Von nun an genügt eine Mehrheit von %1.</translation>
+    </message>
+    <message>
+        <source>Entry %1: the leader counts %2 of %3 in the old set, %4 of %5 in the new.</source>
+        <translation>Eintrag %1: Der Leader zählt %2 von %3 in der alten Menge, %4 von %5 in der neuen.</translation>
     </message>
 </context>
 </TS>

@@ -30927,10 +30927,6 @@ Click to go to the event that wrote it.</source>
         <translation>这里原来是任期 %1 的条目</translation>
     </message>
     <message>
-        <source>From now on, only the new voters count.</source>
-        <translation>从现在起，只计算新的投票成员。</translation>
-    </message>
-    <message>
         <source>Its heartbeats still reach the others, so they begin no election.</source>
         <translation>它的心跳仍能到达其他服务器，所以它们不会发起选举。</translation>
     </message>
@@ -31565,10 +31561,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 takes a snapshot of its state, and discards its log up to entry %2.</source>
         <translation>%1 为自己的状态生成快照，并丢弃直到条目 %2 的日志。</translation>
-    </message>
-    <message>
-        <source>The leader has sent the snapshot, because it had discarded entries that %1 lacked.</source>
-        <translation>领导者已丢弃 %1 缺少的条目，所以发送了快照。</translation>
     </message>
     <message>
         <source>A majority holds %2, but %1 does not know that, and cannot commit yet.</source>
@@ -32499,10 +32491,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 在任期 %2 竞选。</translation>
     </message>
     <message>
-        <source>Entry %1: the leader has counted %2 of %3 old and %4 of %5 new voters.</source>
-        <translation>条目 %1：领导者已计入 %3 个旧投票成员中的 %2 个、%5 个新投票成员中的 %4 个。</translation>
-    </message>
-    <message>
         <source>The new leader holds %1, which was on its way at the crash.</source>
         <translation>新领导者持有 %1，它在崩溃时还在途中。</translation>
     </message>
@@ -32602,6 +32590,22 @@ Click to go to the event that wrote it.</source>
         <source>local %1</source>
         <extracomment>%1 is a read, such as &quot;get x&quot;, that a server answers from its own state</extracomment>
         <translation>本地 %1</translation>
+    </message>
+    <message>
+        <source>So it is up to date.</source>
+        <translation>所以它是最新的。</translation>
+    </message>
+    <message>
+        <source>The leader no longer has the entries that %1 lacked.</source>
+        <translation>领导者已经没有 %1 缺少的那些条目了。</translation>
+    </message>
+    <message>
+        <source>From now on, a majority of %1 is enough.</source>
+        <translation>从现在起，%1 中的多数就够了。</translation>
+    </message>
+    <message>
+        <source>Entry %1: the leader counts %2 of %3 in the old set, %4 of %5 in the new.</source>
+        <translation>条目 %1：领导者在旧配置中计得 %3 个中的 %2 个，在新配置中计得 %5 个中的 %4 个。</translation>
     </message>
 </context>
 </TS>

@@ -124,7 +124,7 @@ void ClientView::followOutdatedReads(const Cluster& after) {
         if (!traced.isOutOfDate || traced.caughtUpAfter != kNoEvent)
             continue;
         const Host* host = after.findHost(after.requests()[static_cast<std::size_t>(id - 1)].server);
-        if (host && host->server.state().lastApplied >= after.committed().lastIndex())
+        if (host && host->server.state().commitIndex >= after.committed().lastIndex())
             traced.caughtUpAfter = after.eventCount();
     }
 }
@@ -164,6 +164,11 @@ ClientFacts ClientView::factsOf(const Cluster& cluster, Time time) const {
         const Request& request = traced.answer && traced.committedAfter <= cluster.eventCount()
                                      ? *traced.answer
                                      : cluster.requests()[static_cast<std::size_t>(id - 1)];
+        // A write that is sent again takes the place of its refusal.
+        std::erase_if(facts.requests, [&request](const SeenRequest& old) {
+            return old.request.status == RequestStatus::refused && request.command->kind != CommandKind::get &&
+                   request.status != RequestStatus::refused && *old.request.command == *request.command;
+        });
         if (request.status == RequestStatus::answered && request.command->kind == CommandKind::set &&
             hasChangedSince(request.endedIn, cluster))
             continue;

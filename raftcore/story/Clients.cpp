@@ -164,6 +164,14 @@ static Text unseenWriteText(const Cluster& cluster, const Request& request) {
     return {};
 }
 
+static Text readThroughLogText(const Cluster& cluster, bool isStale) {
+    Text text(kReadThroughLog);
+    // Behind a cut, other reads can be stale, and that difference is what the author is after.
+    if (!isStale && isPredictable(cluster) && cluster.network().hasCuts())
+        addSentences(text, QT_TRANSLATE_NOOP("text", "So it is up to date."));
+    return text;
+}
+
 void Clients::endRead(const Telling& telling, const Request& request, const Latest& latest) {
     const std::string server = telling.cluster.nameOf(request.server);
     const std::string key = shortened(printable(request.command->key), 24);
@@ -205,7 +213,7 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
             addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 trusts its lease, and does not check with the others."),
                                 {server}});
         else if (!request.read)
-            addSentences(text, kReadThroughLog);
+            addSentences(text, readThroughLogText(telling.cluster, isStale));
         else if (telling.isSound)
             addSentences(text,
                          QT_TRANSLATE_NOOP("text", "This read needs no entry: a majority has confirmed the leader."));

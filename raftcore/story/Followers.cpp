@@ -375,10 +375,8 @@ void Followers::checkCaughtUp(const Telling& telling) {
               {telling.name(), commandNamesBeside(got, repair.deleted)});
     // The snapshot was sent while the server was away, so no step has told why.
     if (repair.hasSnapshot && !repair.getsSnapshot)
-        addSentences(text,
-                     {QT_TRANSLATE_NOOP(
-                          "text", "The leader has sent the snapshot, because it had discarded entries that %1 lacked."),
-                      {telling.name()}});
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "The leader no longer has the entries that %1 lacked."),
+                            {telling.name()}});
     // Its copy looks like the one that the leader is waiting for.
     if (isPredictable(telling.cluster) && !reachesMajority(telling.cluster, leader, MessageKind::appendEntries) &&
         telling.cluster.server(leader).configuration.learners.contains(telling.host->id()))

@@ -231,7 +231,7 @@ void Members::tellAppended(const Telling& telling, const Configuration& next, co
         if (isInForce && !next.isVoter(telling.host->id()))
             addSentences(text, {kLeadsWithoutVote, {telling.name()}});
         else if (isInForce)
-            addSentences(text, QT_TRANSLATE_NOOP("text", "From now on, only the new voters count."));
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "From now on, a majority of %1 is enough."), {voters}});
     } else if (next.voters != committed_.voters && isInForce && isPredictable(cluster) && next.voters.size() > 1) {
         text = {kCountsAtOnce, {telling.name(), voters, number(next.votesNeeded()), number(next.voters.size())}};
         counted_ = next.voters;

@@ -489,13 +489,16 @@ std::optional<raft::ClientFacts> ExportSource::clientFacts() {
     if (view.empty())
         return std::nullopt;
     raft::ClientFacts facts = view.factsOf(timeline_.present(), timeline_.moment().time);
-    // The box of a write goes with the unticked step that has told of its commit.
+    // The box of a request goes with the unticked step that has told of its commit or its refusal.
     std::erase_if(facts.requests, [&](const raft::SeenRequest& seen) {
+        const bool isRefused = seen.request.status == raft::RequestStatus::refused;
         const auto step = std::ranges::find_if(steps_, [&](const ExportedStep& each) {
             return each.moment.branch == branch &&
-                   timeline_.history().timeAfter(each.moment.events) == seen.request.ended;
+                   (isRefused ? each.moment.events == seen.request.event + 1
+                              : timeline_.history().timeAfter(each.moment.events) == seen.request.ended);
         });
-        return seen.request.status == raft::RequestStatus::answered && step != steps_.end() && step->tick == false;
+        return (isRefused || seen.request.status == raft::RequestStatus::answered) && step != steps_.end() &&
+               step->tick == false;
     });
     return facts;
 }

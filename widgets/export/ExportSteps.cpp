@@ -125,6 +125,9 @@ void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, cons
         room -= !isStep && room > 0 ? 1 : 0;
     }
     raft::shortenForPictures(story, room, kept);
+    // A seventh panel would stand alone in its row.
+    if (story.size() == kMostPanels + 1 && captions.empty())
+        raft::shortenForPictures(story, kMostPanels, kept);
 }
 
 /// If a video is short of time, the outcome is a better end than how things stand after it.

@@ -59,6 +59,14 @@ Missing worthNaming(Missing missing, const raft::StoryStep& next) {
         std::erase_if(missing, [&](const auto* each) { return each != leader && each->kind != Kind::action; });
     if (missing.size() > kMostMissing + 1)
         std::erase_if(missing, [&](const auto* each) { return each != leader; });
+    // The commit of a change implies the end of its joint phase, so that need not crowd other news.
+    const auto isOfJoint = [](const raft::StoryStep* each) {
+        return raft::story::says(each->text, raft::story::kNeedsBothMajorities) ||
+               raft::story::says(each->text, raft::story::kLeadsWithoutVote);
+    };
+    if (next.text.source == raft::story::kChangeCommitted && missing.size() > 1 &&
+        std::ranges::none_of(missing, isOfJoint))
+        std::erase_if(missing, [](const auto* each) { return each->text.source == raft::story::kEndsJoint; });
     // How things stand names the leader, if there is one.
     if (next.kind == Kind::standing && !next.text.arguments.empty() && !missing.empty() && missing.back() == leader)
         missing.pop_back();

@@ -230,4 +230,22 @@ TEST_F(ChangeScenes, ALearnerIsNotSaidToCatchUpLongAfterItHas) {
     EXPECT_FALSE(has(texts(), "S6 has caught up")) << raft::listOf(texts(), "\n");
 }
 
+TEST_F(ChangeScenes, InTheRingDotsStandForTheEntriesBehindASnapshot) {
+    settings_.layout = scene::Layout::ring;
+    act(write(290, "x=1") + R"(, {"at": 522, "do": "snapshot", "server": 3}, )" + add(635, 4), 110, 3,
+        R"({"jointConsensus": true, "snapshots": {}})");
+    const scene::Sheet sheet =
+        source_->picture(steps().back().moment, source_->look({800, 470}, {scene::Part::stage}), true);
+    std::size_t entries = 0;
+    bool hasDots = false;
+    for (const scene::Layer& layer : sheet.parts.front().picture.layers) {
+        for (const scene::Primitive& each : layer.primitives) {
+            entries += each.id == scene::entryId(3, 2) ? 1 : 0;
+            hasDots = hasDots || (each.id == scene::tailId(3) && std::holds_alternative<scene::Text>(each.shape));
+        }
+    }
+    ASSERT_EQ(entries, 0U) << "the entry after the snapshot has no room";
+    EXPECT_TRUE(hasDots);
+}
+
 } // namespace raftarium

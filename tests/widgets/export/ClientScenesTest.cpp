@@ -19,6 +19,23 @@ protected:
                 write(700, "cart=4") + R"(, {"at": 1100, "do": "restart", "server": 2})",
             117);
     }
+    void actRetryAfterHandover() {
+        act(write(300, "x=1") + R"(, {"at": 450, "do": "transfer", "to": 2},
+                {"do": "submit", "server": 3, "command": "x=2"}, {"at": 600, "do": "stop", "server": 3}, )" +
+                write(700, "x=2") + R"(, {"at": 900, "do": "restart", "server": 3})",
+            130, 3, R"({"leadershipTransfer": true})");
+    }
+    void actStaleReadAndHealing() {
+        act(write(300, "x=1") + R"(, {"at": 450, "do": "partition", "groups": [[1]]}, )" + write(460, "x=2") +
+                R"(, {"at": 500, "do": "read", "key": "x", "server": 1, "mode": "local"}, {"at": 510, "do": "healAll"},
+                {"at": 700, "do": "read", "key": "x", "server": 1, "mode": "local"})",
+            90);
+    }
+    void actReadsInPartition() {
+        act(write(300, "x=1") + R"(, {"at": 450, "do": "partition", "groups": [[2]]}, )" + write(460, "x=2") +
+                R"(, {"at": 500, "do": "read", "key": "x", "server": 2, "mode": "local"}, )" + write(510, "get x"),
+            70);
+    }
     static Texts notesOn(const scene::Sheet& sheet) {
         Texts notes;
         for (const scene::Primitive* each :
@@ -203,6 +220,44 @@ TEST_F(ClientScenes, TwoReadsAtOneServerSayHowTheyDiffer) {
         100);
     expectEverywhere("A client asks S2 for x, through the log. S2 does not lead, and refuses.");
     EXPECT_TRUE(has(wordsOfSlides(), "client to S2: local get x"));
+}
+
+TEST_F(ClientScenes, ARetryTakesThePlaceOfItsRefusal) {
+    actRetryAfterHandover();
+    EXPECT_TRUE(has(wordsOfSlides(), "refused"));
+    EXPECT_FALSE(has(notesOn(slides().back()), "refused"));
+}
+
+TEST_F(ClientScenes, TheBoxOfARefusalGoesWithItsUntickedStep) {
+    actRetryAfterHandover();
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), stepWith("refuses").moment, false);
+    open(raft::withStory(run_, choice));
+    EXPECT_FALSE(has(wordsOfSlides(), "refused"));
+}
+
+TEST_F(ClientScenes, AnOutdatedAnswerIsGoneWhenItsServerHasCaughtUp) {
+    actStaleReadAndHealing();
+    const ExportedSteps all = steps();
+    const auto position = std::ranges::find(all, stepWith("has caught up").moment, &ExportedStep::moment) - all.begin();
+    EXPECT_TRUE(has(notesOn(slides().at(position - 1)), "outdated"));
+    EXPECT_FALSE(has(notesOn(slides().at(position)), "outdated"));
+}
+
+TEST_F(ClientScenes, NoPanelStandsAloneInAThirdRow) {
+    actStaleReadAndHealing();
+    EXPECT_EQ(texts(StepsFor::figure).size(), 6U);
+}
+
+TEST_F(ClientScenes, BehindACutAReadThroughTheLogIsSaidToBeUpToDate) {
+    actReadsInPartition();
+    expectEverywhere("This read went through the log. So it is up to date.");
+}
+
+TEST_F(ClientScenes, TheSideOfTheLastRowIsNamedFirst) {
+    actReadsInPartition();
+    const Texts words = wordsOfFigure();
+    EXPECT_LT(std::ranges::find(words, "S2: minority"), std::ranges::find(words, "S1 S3: majority"));
 }
 
 } // namespace raftarium

@@ -577,7 +577,7 @@ TEST_F(LongerScenes, TheEndOfAJointPhaseIsToldIfAFaultComesBeforeItsCommit) {
            {"event": 82, "time": 671960, "do": "submit", "server": "leader", "command": "set cfg v2"},
            {"event": 107, "time": 892375, "do": "restart", "server": 1})",
         144, 3);
-    EXPECT_TRUE(has(texts(), "From now on, only the new voters count."));
+    EXPECT_TRUE(has(texts(), "From now on, a majority of S"));
 }
 
 TEST_F(LongerScenes, ASlowDiskNamesItsLongestWriteAsALimit) {

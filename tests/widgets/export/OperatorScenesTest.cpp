@@ -50,7 +50,7 @@ TEST_F(OperatorScenes, ReadsInAPartitionAreSeenBeforeItHeals) {
     actReadsOnBothSides();
     const Texts panels = texts(StepsFor::figure);
     EXPECT_TRUE(std::ranges::any_of(panels, [](const std::string& each) {
-        return each.ends_with("and refuses. A client reads balance=40 from S3. This read went through the log.");
+        return each.starts_with("A client reads balance=40 from S3. This read went through the log.");
     })) << raft::listOf(panels, "\n");
 }
 

@@ -183,7 +183,7 @@ void SheetMaker::leaveOut(Frame& frame) const {
         (timeline_.history().record(last.event).marks & raft::mark::kAnswer) != 0) {
         const raft::Host* host = frame.cluster.findHost(last.server);
         const bool hasCaughtUp = frame.options.isOfStory && host && last.event + 1 < events &&
-                                 host->server.state().lastApplied >= frame.cluster.committed().lastIndex();
+                                 host->server.state().commitIndex >= frame.cluster.committed().lastIndex();
         if (hasCaughtUp || timeline_.history().previous(events, {raft::mark::kAction}) > last.event)
             frame.witnesses.clear();
     }

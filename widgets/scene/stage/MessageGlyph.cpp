@@ -154,9 +154,18 @@ private:
         sign(what, filled ? colors_.ink : theme_.ink);
     }
     void stack() const {
+        if (pose_.uprightWidth > 0)
+            return uprightStack();
         for (const double shift : {-6.0, 0.0, 6.0})
             box(-14 + shift, -14, 16, 28, 4, colors_.fill, stroke(theme_.stage, 1.6));
         arrow(11, 6.5);
+    }
+    /// On a lane, it stands like the snapshot in a log. Its own arrow would get in the way of the lane's.
+    void uprightStack() const {
+        tip(edge());
+        for (const double shift : {-5.5, 0.0, 5.5})
+            sketch_.box(around(pose_.center + Point{shift * scale_, 0}, 15 * scale_, 23 * scale_), 3.5 * scale_,
+                        colors_.fill, stroke(theme_.stage, 1.6));
     }
     void square(std::string_view what) const {
         tip(edge());

@@ -440,6 +440,9 @@ private:
         for (const RequestBox::Form form : {RequestBox::Form::labelled, RequestBox::Form::bare}) {
             const RequestBox box(request, frame_.cluster, plain_.size, form, canvas_);
             const Size size = box.size();
+            // It would touch the line of a partition. Without its box, a figure takes higher rows.
+            if (frame_.isFigure() && facts_.sides.size() > 1 && size.height + 3 > geometry_.rowStep)
+                break;
             Rect place{edge - gap / 2 - size.width, disc.y - size.height / 2, size.width, size.height};
             if (place.x >= 0 && (facts_.hasArrows || frame_.options.isOfStory) && busyLinks(facts_).empty())
                 return box.draw(top_, place, {edge, disc.y});
@@ -607,8 +610,12 @@ private:
             add({Subject::defect, 0, 0, raft::kDefectTexts}, "× " + defectWords(each, words), Weight::semiBold,
                 theme_.danger);
         const std::vector<std::string> sides = wordsOfSides();
-        for (std::size_t side = 0; side < sides.size(); ++side)
+        // In a story, the first words are taken for a label of the row above them.
+        const std::size_t first = frame_.options.isOfStory ? facts_.sideOf(facts_.servers.back().id) : 0;
+        for (std::size_t i = 0; i < sides.size(); ++i) {
+            const std::size_t side = (first + i) % sides.size();
             add({Subject::side, 0, 0, side}, sides[side], Weight::semiBold, theme_.ink);
+        }
         if (facts_.joint) {
             std::string count = majoritySentence(facts_, words);
             if (count.empty() || !fits(count, {plain_.size, Weight::semiBold}, rows_.foot.right() - at.x))

@@ -364,9 +364,12 @@ ServerGlyph::Tail ServerGlyph::tail(const TextMeasure& measure) const {
     for (; first < fact.tail.size(); ++first)
         shown.cells.emplace_back(take(widthOf(fact.tail[first])), fact.tail[first]);
     // Without room of their own, the dots go just before the first entry.
-    if (!isWhole && dots <= 0 && block <= 0 && !shown.cells.empty()) {
+    const double narrow = measure.width("…", font) + 1;
+    if (!isWhole && dots <= 0 && block > 0) {
+        shown.block.width -= narrow;
+        shown.dots = {shown.block.right() + 1.5, shown.block.y, narrow, shown.block.height};
+    } else if (!isWhole && dots <= 0 && !shown.cells.empty()) {
         const Rect& before = shown.cells.front().first;
-        const double narrow = measure.width("…", font) + 1;
         shown.dots = {std::max(0.0, before.x - narrow), before.y, narrow, before.height};
     }
     return shown;
