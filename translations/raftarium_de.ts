@@ -32628,16 +32628,24 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Es ist also aktuell.</translation>
     </message>
     <message>
-        <source>The leader no longer has the entries that %1 lacked.</source>
-        <translation>Der Leader hat die Einträge nicht mehr, die %1 fehlten.</translation>
-    </message>
-    <message>
         <source>From now on, a majority of %1 is enough.</source>
         <translation>Von nun an genügt eine Mehrheit von %1.</translation>
     </message>
     <message>
         <source>Entry %1: the leader counts %2 of %3 in the old set, %4 of %5 in the new.</source>
         <translation>Eintrag %1: Der Leader zählt %2 von %3 in der alten Menge, %4 von %5 in der neuen.</translation>
+    </message>
+    <message>
+        <source>The leader has discarded entries that %1 needs, so it sends its snapshot.</source>
+        <translation>Der Leader hat Einträge verworfen, die %1 braucht, also sendet er seinen Snapshot.</translation>
+    </message>
+    <message>
+        <source>The leader has sent that again, and the first message is still on its way.</source>
+        <translation>Der Leader hat das noch einmal gesendet, und die erste Nachricht ist noch unterwegs.</translation>
+    </message>
+    <message>
+        <source>The leader had discarded entries that %1 lacked.</source>
+        <translation>Der Leader hatte Einträge verworfen, die %1 fehlten.</translation>
     </message>
 </context>
 </TS>

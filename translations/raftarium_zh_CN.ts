@@ -32584,7 +32584,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Entry %1 is joint: it needs a majority of %3, and a majority of %2.</source>
-        <translation>条目 %1 是联合配置（joint）：既需要 %3 中的多数，也需要 %2 中的多数。</translation>
+        <translation>条目 %1 是联合配置（joint）：既需要 %3 的多数派，也需要 %2 的多数派。</translation>
     </message>
     <message>
         <source>local %1</source>
@@ -32596,16 +32596,24 @@ Click to go to the event that wrote it.</source>
         <translation>所以它是最新的。</translation>
     </message>
     <message>
-        <source>The leader no longer has the entries that %1 lacked.</source>
-        <translation>领导者已经没有 %1 缺少的那些条目了。</translation>
-    </message>
-    <message>
         <source>From now on, a majority of %1 is enough.</source>
-        <translation>从现在起，%1 中的多数就够了。</translation>
+        <translation>从现在起，%1 的多数派就够了。</translation>
     </message>
     <message>
         <source>Entry %1: the leader counts %2 of %3 in the old set, %4 of %5 in the new.</source>
         <translation>条目 %1：领导者在旧配置中计得 %3 个中的 %2 个，在新配置中计得 %5 个中的 %4 个。</translation>
+    </message>
+    <message>
+        <source>The leader has discarded entries that %1 needs, so it sends its snapshot.</source>
+        <translation>领导者已丢弃了 %1 需要的一些条目，所以发送自己的快照。</translation>
+    </message>
+    <message>
+        <source>The leader has sent that again, and the first message is still on its way.</source>
+        <translation>领导者又发送了一次，而第一条消息仍在途中。</translation>
+    </message>
+    <message>
+        <source>The leader had discarded entries that %1 lacked.</source>
+        <translation>领导者此前已丢弃了 %1 缺少的一些条目。</translation>
     </message>
 </context>
 </TS>

@@ -545,7 +545,9 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
             !std::exchange(isLoneVoterTold_, true))
             addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 is the only voter, and so a majority by itself."),
                                 {telling.name()}});
-        if (telling.host && !telling.cluster.hasGuests() && telling.cluster.clients().empty())
+        // Beside a repeated command, one name would stand for two entries.
+        if (telling.host && !telling.cluster.hasGuests() && telling.cluster.clients().empty() &&
+            !says(text, kExecutedAgain))
             addSentences(text,
                          commitsLearntLate(telling, logs_[telling.host->id()].commitIndex, commands.front().index));
         addSentences(text, resultsOfSwaps(telling.cluster.committed(), commands));

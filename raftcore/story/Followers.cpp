@@ -120,6 +120,13 @@ static Text valuesInSnapshotText(const Host& host) {
     return {QT_TRANSLATE_NOOP("text", "That state is %1."), {enumerated(values)}};
 }
 
+static bool hasSnapshotOnItsWay(const Telling& telling) {
+    return std::ranges::any_of(telling.cluster.inFlight(), [&telling](const InFlight& each) {
+        return each.message->to == telling.host->id() && each.message->kind() == MessageKind::installSnapshot &&
+               each.fate == LossReason::none && each.message->from == knownLeader(telling.cluster);
+    });
+}
+
 void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>& deleted) {
     const Event& event = telling.event;
     // Whoever drops or delays entries wants to see them sent again, unless a copy is on its way.
@@ -230,6 +237,13 @@ void Followers::followReturn(const Telling& telling) {
         // What it lacks need not be committed yet.
         if (leader != 0 && !endAlike(state.persistent.log, telling.cluster.server(leader).persistent.log))
             markBehind(*telling.host);
+        // The leader has sent it while the server was away, so no other step comes before its arrival.
+        if (telling.actionStep() && hasSnapshotOnItsWay(telling) &&
+            !std::exchange(repairOf(state.id).getsSnapshot, true))
+            addSentences(
+                telling.actionStep()->text,
+                {QT_TRANSLATE_NOOP("text", "The leader has discarded entries that %1 needs, so it sends its snapshot."),
+                 {telling.name()}});
     }
     if (returnedIn == 0 || returnedIn == term)
         return;
@@ -343,6 +357,19 @@ static Text originText(const Telling& telling, const std::vector<IndexedEntry>& 
                    {telling.cluster.nameOf(telling.sender()), number(got.back().entry.term)});
 }
 
+/// The arrow of the message that brings these commands would be taken for one that somebody has delayed.
+static Text resendingText(const Telling& telling, const std::vector<IndexedEntry>& got) {
+    constexpr Time kLate = 50'000;
+    const auto isDelayed = [&](const InFlight& each) {
+        return each.message->to == telling.host->id() && each.fate == LossReason::none &&
+               each.cause < telling.event.message->cause && each.due > telling.cluster.now() + kLate &&
+               std::ranges::contains(commandsIn(*each.message), got.front());
+    };
+    return !got.empty() && std::ranges::any_of(telling.cluster.inFlight(), isDelayed)
+               ? QT_TRANSLATE_NOOP("text", "The leader has sent that again, and the first message is still on its way.")
+               : Text();
+}
+
 void Followers::checkCaughtUp(const Telling& telling) {
     const Log& log = telling.state().persistent.log;
     const ServerId leader = telling.sender();
@@ -375,8 +402,9 @@ void Followers::checkCaughtUp(const Telling& telling) {
               {telling.name(), commandNamesBeside(got, repair.deleted)});
     // The snapshot was sent while the server was away, so no step has told why.
     if (repair.hasSnapshot && !repair.getsSnapshot)
-        addSentences(text, {QT_TRANSLATE_NOOP("text", "The leader no longer has the entries that %1 lacked."),
-                            {telling.name()}});
+        addSentences(text,
+                     {QT_TRANSLATE_NOOP("text", "The leader had discarded entries that %1 lacked."), {telling.name()}});
+    addSentences(text, resendingText(telling, got));
     // Its copy looks like the one that the leader is waiting for.
     if (isPredictable(telling.cluster) && !reachesMajority(telling.cluster, leader, MessageKind::appendEntries) &&
         telling.cluster.server(leader).configuration.learners.contains(telling.host->id()))

@@ -158,7 +158,9 @@ raft::Expected<scene::VideoScript> tickedScript(ExportSource& source, const Expo
             shown.text = planned == first.end() ? shown.text : planned->text;
             shown.cuts = told == proposed.steps.end() ? shown.cuts : told->cuts;
             shown.parts.rank = 0;
-        } else if (step.isProposed && step.isOfStory && !step.parts.isRemark) {
+        } else if (step.isOfStory && !step.parts.isRemark &&
+                   (step.isProposed || std::ranges::contains(first, step.moment.events, &scene::ScriptStep::events))) {
+            // What the proposal has had no time for stays out, too. It would play under the next step's words.
             plan.unticked.push_back(step.moment.events);
         }
     }

@@ -219,6 +219,18 @@ static Text shortChangeOf(const StoryStep& step) {
     return withDifferenceOfVoters(text);
 }
 
+static Text shortVictoryOf(const StoryStep& step) {
+    Text text = firstSentenceOf(step.text);
+    shortenVictory(text);
+    // The victory can follow a timeout by hand, or the old leader's stepping down.
+    const std::vector<Text> later = briefTextOf(step).next;
+    const auto victory = std::find_if(later.begin(), later.end(), [](const Text& each) {
+        return each.source == kWins || each.source == kWinsAfterSplit || each.source == kWinsAfterFailure ||
+               each.source == kWinsAfterFailures || each.source == kWinsInTheEnd;
+    });
+    return victory == later.end() ? text : *victory;
+}
+
 /// Whether the first sentence of a step would miss its point.
 static bool needsItsAsides(const StoryStep& step) {
     return step.kind == Kind::lost || says(step.text, kCountsAtOnce) || says(step.text, kAppendsDuplicate) ||
@@ -270,16 +282,8 @@ Text shortestTextOf(const StoryStep& step) {
                 text.arguments};
     if (text.source == kEndsJoint)
         return text;
-    if (step.kind == Kind::leader) {
-        // The victory can follow a timeout by hand, or the old leader's stepping down.
-        shortenVictory(text);
-        const std::vector<Text> later = briefTextOf(step).next;
-        const auto victory = std::find_if(later.begin(), later.end(), [](const Text& each) {
-            return each.source == kWins || each.source == kWinsAfterSplit || each.source == kWinsAfterFailure ||
-                   each.source == kWinsAfterFailures || each.source == kWinsInTheEnd;
-        });
-        return victory == later.end() ? text : *victory;
-    }
+    if (step.kind == Kind::leader)
+        return shortVictoryOf(step);
     if (text.source == kChangeCommitted || tellsWholeChange(step))
         return shortChangeOf(step);
     // A crown must not vanish without a word or without its cause, and a log must not grow without one.

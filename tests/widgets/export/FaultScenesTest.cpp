@@ -211,4 +211,10 @@ TEST_F(FaultScenes, AFollowerWithTheNewLeadersLogHasNothingToCatchUpOn) {
     EXPECT_FALSE(has(texts(), "it got x=2")) << raft::listOf(texts(), "\n");
 }
 
+TEST_F(FaultScenes, ACatchUpSaysThatItsMessageIsNotTheDelayedOne) {
+    act(write(340, "x=1") + R"(, {"do": "delay", "id": 20, "by": 1000})", 60);
+    EXPECT_TRUE(has(texts(), "it got x=1. The leader has sent that again, and the first message is still on its way."))
+        << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium

@@ -152,7 +152,8 @@ TEST_F(MessageScenes, ASnapshotSceneSaysWhatIsDiscardedAndSent) {
     actSnapshot("0");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
         EXPECT_TRUE(has(told, "S3 takes a snapshot of its state, and discards its log up to entry 2."));
-        EXPECT_TRUE(told.back().ends_with("The leader no longer has the entries that S2 lacked.")) << told.back();
+        EXPECT_TRUE(has(told, "The leader has discarded entries that S2 needs, so it sends its snapshot."))
+            << told.back();
     }
 }
 

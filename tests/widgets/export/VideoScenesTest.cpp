@@ -23,6 +23,14 @@ protected:
                 write(1751, "x=2"),
             220);
     }
+    void actRepeatedSwap() {
+        act(R"({"event": 8, "time": 195915, "do": "submit", "server": "leader", "command": "set x 100"},
+               {"event": 32, "time": 362402, "do": "submit", "server": "leader", "command": "cas x 100 90"},
+               {"event": 36, "time": 379933, "do": "stop", "server": 3},
+               {"event": 51, "time": 675652, "do": "submit", "server": "leader", "command": "cas x 100 90"},
+               {"event": 58, "time": 702517, "do": "submit", "server": "leader", "command": "get x"})",
+            73);
+    }
     /// The servers that lead in one frame of the GIF, and are candidates in the next.
     Texts leadersThatSeemToTimeOut() {
         Texts names;
@@ -111,6 +119,28 @@ TEST_F(VideoScenes, ALeaderIsNotSaidToStepDownBesideItsNextCrown) {
 TEST_F(VideoScenes, AnOutageThatNoClientCouldNoticeHasNoBox) {
     actLateHealing();
     EXPECT_FALSE(has(wordsOfFigure(), "outage"));
+}
+
+TEST_F(VideoScenes, NothingIsCalledCommittedBeforeItIs) {
+    actRepeatedSwap();
+    const auto isOpen = [](const raft::Cluster& cluster) { return cluster.committed().lastIndex() < 2; };
+    for (const std::string& text : textsWhile(isOpen))
+        EXPECT_FALSE(text.contains("90” is committed")) << text;
+}
+
+TEST_F(VideoScenes, UntickingAStepBringsBackNoOtherCommand) {
+    actRepeatedSwap();
+    const raft::EventIndex begin = gif().from;
+    ASSERT_GT(history().stateAfter(begin).committed().lastIndex(), 0U) << "there is no time for x=100";
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), stepWith("wins term 2").moment, false);
+    open(raft::withStory(run_, choice));
+    EXPECT_EQ(gif().from, begin);
+}
+
+TEST_F(VideoScenes, ARepeatedCommandIsNotAlsoSaidToHaveSurvived) {
+    actRepeatedSwap();
+    EXPECT_FALSE(stepWith("executed a second time").text.contains("survived"));
 }
 
 } // namespace raftarium

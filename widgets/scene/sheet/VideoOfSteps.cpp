@@ -389,11 +389,10 @@ private:
         return std::min(std::max(ScriptPlan().longest, plan_.shortest), plan_.longest);
     }
 
-    /// A victory or a commit without time for words on its way can still play, under its own text. A jump would turn a
-    /// follower into a leader.
+    /// An election without time for words on its way can still play, under the text of its victory. A jump would turn a
+    /// follower into a leader. A command does not play so, since nothing may be called committed before it is.
     void playWayIfItFits(const ScriptStep& step) {
-        if (playsWay(step) ||
-            (history_.record(step.events - 1).marks & (raft::mark::kLeader | raft::mark::kCommit)) == 0)
+        if (playsWay(step) || (history_.record(step.events - 1).marks & raft::mark::kLeader) == 0)
             return;
         waysWithoutWords_.insert(step.events);
         if (!fits(kFirstDeepRound))
