@@ -162,9 +162,9 @@ void tellWritesDuringChange(Steps& steps) {
     for (StoryStep& step : steps) {
         if (isOpen && tellsSendingAndCommit(step) && step.text.next.empty())
             return addSentences(step.text, kWritesGoOn);
-        // After a fault or a later request, nobody can tell from the steps which change is open.
-        if (step.kind == Kind::action || step.kind == Kind::leader || step.text.source == kChangeCommitted ||
-            step.text.source == kGivesUpChange)
+        // Any other news of the change ends it. After a fault or an election, the steps do not tell whether it is open.
+        if (step.kind == Kind::action || step.kind == Kind::leader || says(step.text, kChangeCommitted) ||
+            (step.kind == Kind::configuration && step.text.source != kEndsJoint))
             isOpen = false;
         isOpen = isOpen || says(step.text, kFirstLearner) || says(step.text, kFirstLearners) ||
                  step.text.source == kBeginsJoint || says(step.text, kBeginsJointInShort);

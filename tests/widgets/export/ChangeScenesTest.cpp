@@ -248,4 +248,12 @@ TEST_F(ChangeScenes, InTheRingDotsStandForTheEntriesBehindASnapshot) {
     EXPECT_TRUE(hasDots);
 }
 
+TEST_F(ChangeScenes, AWriteAfterAChangeToOneVoterIsNotSaidToBeDuringIt) {
+    act(R"({"at": 300, "do": "changeConfiguration", "voters": [3], "method": "joint"}, )" + write(420, "x=1") + ", " +
+            write(440, "x=2"),
+        50, 3, kJoint);
+    ASSERT_TRUE(has(texts(), "x=2")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "during the change")) << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium

@@ -530,7 +530,7 @@ EntryState entryState(const raft::ServerState& server, const raft::Cluster& clus
 
 EntryState shownState(const Frame& frame, const raft::ServerState& server, raft::Index index) {
     const EntryState state = entryState(server, frame.cluster, index);
-    // A log that fades at a crash looks like one that is lost. It fades at the restart, whose text says why.
+    // A log that fades at a crash looks like one that is lost. It fades at the restart instead.
     if (const auto last = frame.lastCommitIndexes.find(server.id);
         state == EntryState::committed && last != frame.lastCommitIndexes.end() && index <= last->second)
         return EntryState::known;
