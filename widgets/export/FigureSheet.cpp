@@ -376,8 +376,9 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         double y = sketch.lines({corner.x + kPanelGap, corner.y + height}, lines, font, look.theme.ink, 1.3 * font.size,
                                 font.size);
         const raft::ClientFacts now = source.clientFacts().value_or(raft::ClientFacts());
-        const raft::ClientFacts news =
-            clientNews(source, panel, std::exchange(clients, now), now, each.text, i + 1 == moments->size());
+        // An author's words for a step need not name its command.
+        const raft::ClientFacts news = clientNews(source, panel, std::exchange(clients, now), now,
+                                                  each.text + each.parts.original, i + 1 == moments->size());
         if (const auto notes = scene::clientNotes(news, source.timeline().present(), kMostNotes, pictureWords());
             !notes.empty())
             y = scene::drawClientList(sketch, notes,

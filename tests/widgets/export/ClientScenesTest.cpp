@@ -260,4 +260,12 @@ TEST_F(ClientScenes, TheSideOfTheLastRowIsNamedFirst) {
     EXPECT_LT(std::ranges::find(words, "S2: minority"), std::ranges::find(words, "S1 S3: majority"));
 }
 
+TEST_F(ClientScenes, ARewordedWriteKeepsItsBox) {
+    actLostMajority();
+    raft::Scenario captioned = run_;
+    captioned.bookmarks = {{"main", stepWith("sends cart=3").moment.events, "Mine"}};
+    open(raft::withStory(captioned, {true}));
+    EXPECT_TRUE(has(wordsOfFigure(), "client to S3: cart=3"));
+}
+
 } // namespace raftarium

@@ -217,4 +217,13 @@ TEST_F(FaultScenes, ACatchUpSaysThatItsMessageIsNotTheDelayedOne) {
         << raft::listOf(texts(), "\n");
 }
 
+TEST_F(FaultScenes, ACrashedLeaderIsNotSeenToSendWhatTheOthersHave) {
+    act(R"({"event": 22, "time": 351640, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 43, "time": 494661, "do": "block", "to": 3},
+           {"event": 64, "time": 690861, "do": "submit", "server": "leader", "command": "set x 2"},
+           {"event": 104, "time": 1035251, "do": "stop", "server": 3})",
+        122);
+    EXPECT_TRUE(arrowsOfStep("S3 crashes").empty());
+}
+
 } // namespace raftarium

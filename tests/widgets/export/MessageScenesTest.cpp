@@ -157,6 +157,13 @@ TEST_F(MessageScenes, ASnapshotSceneSaysWhatIsDiscardedAndSent) {
     }
 }
 
+TEST_F(MessageScenes, ARestartShowsTheSnapshotThatItSpeaksOf) {
+    actSnapshot("0");
+    const std::vector<scene::FigureArrow> arrows = arrowsOfStep("so it sends its snapshot");
+    ASSERT_EQ(arrows.size(), 1U);
+    EXPECT_EQ(arrows.front().message.message->kind(), raft::MessageKind::installSnapshot);
+}
+
 TEST_F(MessageScenes, ASnapshotThatKeepsEntriesIsNotSaidToDiscardThem) {
     actSnapshot("1");
     EXPECT_TRUE(has(texts(), "discards its log up to entry 1.")) << raft::listOf(texts(), "\n");

@@ -4,6 +4,7 @@
 #include "raftcore/explain/Majorities.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
+#include "raftcore/story/Names.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/Details.h"
 #include "widgets/scene/frame/StageFacts.h"
@@ -398,6 +399,25 @@ static void addOtherRequests(const raft::Cluster& cluster, std::vector<FigureArr
     }
 }
 
+/// Whether these are entries that their receiver has already.
+static bool bringsNothing(const raft::Message& message, const raft::Host* receiver) {
+    if (!receiver)
+        return false;
+    const raft::Log& log = receiver->server.state().persistent.log;
+    const std::vector<raft::IndexedEntry> commands = raft::story::commandsIn(message);
+    return !commands.empty() && log.has(commands.back().index) &&
+           log.at(commands.back().index) == commands.back().entry;
+}
+
+/// The text of a restart says that a snapshot is on its way.
+static void addSnapshotsFor(raft::ServerId server, const raft::Cluster& cluster, std::vector<FigureArrow>& arrows) {
+    for (const raft::InFlight& flight : cluster.inFlight()) {
+        if (flight.message->to == server && flight.message->kind() == raft::MessageKind::installSnapshot &&
+            flight.fate == raft::LossReason::none)
+            arrows.push_back({flight});
+    }
+}
+
 /// What a crash or a cut does depends on the entries and votes that are under way.
 static void addMessagesAtFault(const raft::Event& last, const raft::Cluster& cluster,
                                std::vector<FigureArrow>& arrows) {
@@ -406,10 +426,28 @@ static void addMessagesAtFault(const raft::Event& last, const raft::Cluster& clu
         // That an earlier crash has stopped the receiver is no news, and it may be back in time.
         const raft::Host* receiver = cluster.findHost(message.to);
         const bool isToStopped = receiver && receiver->stopped && message.to != last.record.server;
-        if (!isToStopped && !isBeat(message) && message.kind() != raft::MessageKind::appendEntriesReply &&
+        if (!isToStopped && !isBeat(message) && !bringsNothing(message, receiver) &&
+            message.kind() != raft::MessageKind::appendEntriesReply &&
             (last.record.server == message.from || arrowUnderWay(flight, cluster).isLost))
             arrows.push_back(arrowUnderWay(flight, cluster));
     }
+}
+
+/// An answer that decides a commit or an election is one of several.
+static void addOtherAnswers(const raft::Event& last, const raft::Cluster& cluster, const raft::BranchHistory& history,
+                            EventBook& book, std::vector<FigureArrow>& arrows) {
+    const raft::Message& deciding = *last.message->message;
+    if (deciding.isReply() && (last.record.marks & raft::mark::kCommit) != 0)
+        addCopiesUnderWay(deciding.to, cluster.server(deciding.to).commitIndex, cluster, arrows);
+    // The text of a victory names all that have refused.
+    if (deciding.isReply() && (last.record.marks & raft::mark::kLeader) != 0)
+        addAnswersUnderWay(deciding, true, cluster, arrows);
+    if (deciding.isReply() && (last.record.marks & kMajorityMarks) != 0)
+        addRestOfMajority(deciding, cluster, history, book, arrows);
+    else if (deciding.kind() == raft::MessageKind::requestVoteReply)
+        addEarlierVotes(deciding, cluster, history, book, arrows);
+    if ((last.record.marks & raft::mark::kLeader) != 0)
+        dropVotesForRivals(cluster, arrows);
 }
 
 std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& cluster) const {
@@ -436,6 +474,8 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     const bool isFault = (last.record.marks & (raft::mark::kStop | raft::mark::kCut)) != 0;
     if (isFault)
         addMessagesAtFault(last, cluster, arrows);
+    if ((last.record.marks & raft::mark::kStart) != 0)
+        addSnapshotsFor(last.record.server, cluster, arrows);
     addEarlierDrops(last, book_, arrows);
     if (isFault) {
         addOtherRequests(cluster, arrows);
@@ -462,18 +502,7 @@ std::vector<FigureArrow> FrameMaker::arrowsOfLastEvent(const raft::Cluster& clus
     }
     if (last.record.kind == raft::EventKind::deliver)
         addOtherCopies(last, cluster, history, book_, arrows);
-    const raft::Message& deciding = *last.message->message;
-    if (deciding.isReply() && (last.record.marks & raft::mark::kCommit) != 0)
-        addCopiesUnderWay(deciding.to, cluster.server(deciding.to).commitIndex, cluster, arrows);
-    // The text of a victory names all that have refused.
-    if (deciding.isReply() && (last.record.marks & raft::mark::kLeader) != 0)
-        addAnswersUnderWay(deciding, true, cluster, arrows);
-    if (deciding.isReply() && (last.record.marks & kMajorityMarks) != 0)
-        addRestOfMajority(deciding, cluster, history, book_, arrows);
-    else if (deciding.kind() == raft::MessageKind::requestVoteReply)
-        addEarlierVotes(deciding, cluster, history, book_, arrows);
-    if ((last.record.marks & raft::mark::kLeader) != 0)
-        dropVotesForRivals(cluster, arrows);
+    addOtherAnswers(last, cluster, history, book_, arrows);
     return arrows;
 }
 

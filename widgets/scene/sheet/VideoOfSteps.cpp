@@ -392,7 +392,7 @@ private:
     /// An election without time for words on its way can still play, under the text of its victory. A jump would turn a
     /// follower into a leader. A command does not play so, since nothing may be called committed before it is.
     void playWayIfItFits(const ScriptStep& step) {
-        if (playsWay(step) || (history_.record(step.events - 1).marks & raft::mark::kLeader) == 0)
+        if (playsWay(step) || step.events == 0 || (history_.record(step.events - 1).marks & raft::mark::kLeader) == 0)
             return;
         waysWithoutWords_.insert(step.events);
         if (!fits(kFirstDeepRound))
