@@ -50,6 +50,14 @@ std::optional<EventIndex> BranchHistory::previous(EventIndex before, EventFilter
     return std::nullopt;
 }
 
+std::optional<EventIndex> BranchHistory::first(EventIndex from, EventIndex end, EventFilter filter) const {
+    for (EventIndex i = from; i < std::min(end, known()); ++i) {
+        if (ownerOf(i).records_.matches(i, filter))
+            return i;
+    }
+    return std::nullopt;
+}
+
 EventIndex BranchHistory::sharedWith(const BranchHistory& other) const {
     EventIndex shared = std::min(known(), other.known());
     const BranchHistory* one = this;

@@ -34,6 +34,8 @@ public:
     [[nodiscard]] EventRecord record(EventIndex index) const;
     /// The last event before `before` that the filter selects.
     [[nodiscard]] std::optional<EventIndex> previous(EventIndex before, EventFilter filter) const;
+    /// The first event from `from` on, and before `end`, that the filter selects.
+    [[nodiscard]] std::optional<EventIndex> first(EventIndex from, EventIndex end, EventFilter filter) const;
     /// The time of the last event before `time`; 0 if there is none.
     [[nodiscard]] Time previousTime(Time time) const { return timeAfter(time > 0 ? eventsAt(time - 1) : 0); }
     /// All actions in order, including the shared ones.

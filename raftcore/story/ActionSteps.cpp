@@ -176,6 +176,14 @@ private:
                say(QT_TRANSLATE_NOOP("text", "The election timers are set far apart."));
     }
 
+    /// Whether a follower with a clock of this speed can time out under a leader that works.
+    [[nodiscard]] bool outrunsHeartbeats(ServerId id, std::uint32_t speed) const {
+        const Timing& timing = cluster_.timing();
+        return speed > kCertain && knownLeader(cluster_) != 0 && knownLeader(cluster_) != id &&
+               timing.electionTimers == TimerMode::automatic &&
+               timing.electionTimeout.low * kCertain / speed < timing.heartbeat;
+    }
+
     [[nodiscard]] bool tellOfSurroundings() const {
         if (const auto* clock = action_.as<action::Clock>()) {
             if (!clock->speed)
@@ -189,6 +197,10 @@ private:
                 return sayOf(
                     clock->server,
                     QT_TRANSLATE_NOOP("text", "The clock of %1 runs slow, so its heartbeats come less often."));
+            if (outrunsHeartbeats(clock->server, *clock->speed))
+                return sayOf(clock->server,
+                             QT_TRANSLATE_NOOP("text", "The clock of %1 runs so fast that its election timer can run "
+                                                       "out between two heartbeats."));
             return sayOf(clock->server,
                          *clock->speed < kCertain
                              ? QT_TRANSLATE_NOOP("text", "The clock of %1 runs slow, so its timers take longer.")

@@ -185,8 +185,9 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
         const bool isStale =
             telling.cluster.server(request.server).lastApplied < latest.applied && request.result != latest.value;
         if (isStale && latest.value.kind == ResultKind::value)
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "That is out of date: %1 was already %2 when it asked."),
-                                {key, valueOf(latest.value)}});
+            addSentences(text,
+                         {QT_TRANSLATE_NOOP("text", "That is out of date: %1 was already %2 when the client asked."),
+                          {key, valueOf(latest.value)}});
         else if (isStale)
             addSentences(text, QT_TRANSLATE_NOOP("text", "That is out of date."));
         const Log& log = telling.cluster.server(request.server).persistent.log;

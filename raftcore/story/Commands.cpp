@@ -589,7 +589,11 @@ void Commands::tellLost(const Telling& telling, const std::vector<Key>& keys, bo
     if (isReplaced && lost.size() == 1 && !others.empty() && others.front().entry.kind() == EntryKind::noOp &&
         lost.front().entry.command()->isNamed())
         text.source = QT_TRANSLATE_NOOP("text", "%1 is lost: the new leader's no-op is committed in its place.");
-    if (telling.isSound)
+    if (!isReplaced && telling.isSound && isCrash(telling) && telling.host &&
+        telling.host->diskState == DiskState::slow)
+        addSentences(text,
+                     {QT_TRANSLATE_NOOP("text", "The slow disk of %1 had not finished writing."), {telling.name()}});
+    else if (telling.isSound)
         addSentences(text, counted(lost.size(),
                                    wasOnMajority ? QT_TRANSLATE_NOOP(
                                                        "text", "It was never committed, although a majority held it.")

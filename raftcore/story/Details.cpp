@@ -87,6 +87,39 @@ const char* idleTimeoutText(const Telling& telling) {
                : QT_TRANSLATE_NOOP("text", "%1 cannot start an election now.");
 }
 
+/// For a follower that has just got a command whose commit has to wait for its slow disk; empty otherwise.
+Text diskWaitText(const Telling& telling) {
+    const Cluster& cluster = telling.cluster;
+    const ServerId leader = knownLeader(cluster);
+    if (telling.host->diskState != DiskState::slow || leader == 0 || telling.sender() != leader ||
+        !isPredictable(cluster) || !reachesMajority(cluster, leader, MessageKind::appendEntries))
+        return {};
+    const std::vector<IndexedEntry> commands = commandsIn(*telling.event.message->message);
+    if (commands.empty() || commands.back().index <= cluster.committed().lastIndex() ||
+        !commands.back().entry.command()->isNamed())
+        return {};
+    const ServerSet reached = reachOf(cluster, leader, MessageKind::appendEntries);
+    ServerSet writing;
+    for (const Host& host : cluster.hosts()) {
+        if (host.id() == leader || host.diskState != DiskState::slow || !reached.contains(host.id()))
+            continue;
+        // The picture should show the entry in each of these logs.
+        if (!holdsEntry(host.server.state().persistent.log, commands.back().index, commands.back().entry.term))
+            return {};
+        if (!holdsEntry(host.durable().log, commands.back().index, commands.back().entry.term))
+            writing.insert(host.id());
+    }
+    if (cluster.server(leader).configuration.isMajority(reached.without(writing)))
+        return {};
+    Text text = counted(
+        writing.size(),
+        QT_TRANSLATE_NOOP("text", "%1 has got %2, but may confirm that only once its slow disk has stored it."),
+        QT_TRANSLATE_NOOP("text", "%1 have got %2, but may confirm that only once their slow disks have stored it."),
+        {serverNames(writing, cluster), commandNames({commands.back()})});
+    addSentences(text, QT_TRANSLATE_NOOP("text", "So the commit has to wait."));
+    return text;
+}
+
 } // namespace
 
 void Details::observe(const Telling& telling) {
@@ -320,6 +353,12 @@ void Details::tellFirsts(const Telling& telling) {
             if (hasSteeredEntries && isCaused && each.reason == because.reason &&
                 !telling.reason(Reason::entriesAppended))
                 tellOnce(each.reason, each.text);
+        }
+        if (because.reason == Reason::entriesAppended && !std::ranges::contains(told_, because.reason)) {
+            if (Text wait = diskWaitText(telling); !wait.empty()) {
+                told_.push_back(because.reason);
+                telling.tell(StoryKind::detail, std::move(wait), {telling.host->id()}, commandsIn(*message));
+            }
         }
         if (because.reason == Reason::sentAhead && telling.host->diskState == DiskState::slow)
             tellOnce(

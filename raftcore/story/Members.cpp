@@ -139,7 +139,9 @@ void Members::observe(const Telling& telling) {
                          changeRefusalText(telling, static_cast<ChangeRefusal>(because.values[0])),
                          {telling.host->id()});
         else if (because.reason == Reason::catchUpGivenUp)
-            telling.tellOfHost(StoryKind::configuration, kGivesUpChange);
+            telling.tellOfHost(
+                StoryKind::configuration,
+                QT_TRANSLATE_NOOP("text", "%1 gives up the change, because the new servers do not catch up."));
         else if (because.reason == Reason::commitHeldBack)
             tellInheritedChange(telling, because.values[0]);
         else if (because.reason == Reason::transferGivenUp)

@@ -30,8 +30,6 @@ inline constexpr const char* kIsRemoved = QT_TRANSLATE_NOOP("text", "%1 is remov
 inline constexpr const char* kHasReplaced = QT_TRANSLATE_NOOP("text", "%2 has replaced %3.");
 inline constexpr const char* kAreRemoved = QT_TRANSLATE_NOOP("text", "%1 are removed.");
 inline constexpr const char* kChangeIsStuck = QT_TRANSLATE_NOOP("text", "%1 cannot commit the change.");
-inline constexpr const char* kGivesUpChange =
-    QT_TRANSLATE_NOOP("text", "%1 gives up the change, because the new servers do not catch up.");
 inline constexpr const char* kMajorityIsNow = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2, not %3 of %4.");
 
 /// Whether a text says that a leader refuses a change of members.

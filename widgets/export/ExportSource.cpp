@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/actions/ClientActions.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
+#include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/StoryBook.h"
@@ -402,17 +403,17 @@ scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usu
     return look;
 }
 
-/// Whether the story tells of a read, a compare-and-set, or a state that a restart builds again. These are understood
-/// only beside the value that each server has.
+/// Whether the story tells of a read, a compare-and-set, a snapshot, or a state that a restart builds again. These are
+/// understood only beside the value that each server has.
 bool ExportSource::isAboutValues() const {
-    const auto isRead = [this](const raft::PlacedAction& each) {
+    const auto needsValues = [this](const raft::PlacedAction& each) {
         const auto* submit = each.action.as<raft::action::Submit>();
         return each.event >= from_ && each.event < to_ &&
-               (each.action.is<raft::action::Read>() ||
+               (each.action.is<raft::action::Read, raft::action::TakeSnapshot>() ||
                 (submit && submit->command.kind == raft::CommandKind::compareAndSet));
     };
     return isAboutApplyingAgain_ ||
-           (tellsOwnStory() && std::ranges::any_of(timeline_.history(branch_).actions(), isRead));
+           (tellsOwnStory() && std::ranges::any_of(timeline_.history(branch_).actions(), needsValues));
 }
 
 scene::SlideSurvey ExportSource::survey() const {

@@ -12,7 +12,6 @@
 #include "raftcore/trace/Trace.h"
 #include "widgets/export/MentionedSteps.h"
 #include "widgets/scene/frame/Highlights.h"
-#include "widgets/scene/sheet/VideoLeadIns.h"
 #include "widgets/text/Catalogue.h"
 
 #include <algorithm>
@@ -194,7 +193,7 @@ void showValuesBeforePowerCut(Story& story, const raft::BranchHistory& history) 
     const auto commit = std::ranges::adjacent_find(story, stopsAll);
     if (commit == story.end())
         return;
-    const auto crash = scene::firstMarked(history, commit->event, std::next(commit)->event, raft::mark::kStop);
+    const auto crash = history.first(commit->event, std::next(commit)->event, {raft::mark::kStop});
     const raft::Cluster before = history.stateAfter(crash.value_or(0));
     const auto hasApplied = [&before](const raft::Host& host) {
         return host.server.state().lastApplied == before.committed().lastIndex();

@@ -181,8 +181,8 @@ static bool isTooNarrow(ExportSource& source, const ExportedStep& step, const sc
             return false;
         const raft::ServerState& server = host->server.state();
         const raft::Entry& entry = server.persistent.log.at(id.number);
-        const std::string label = look.options.isOfStory ? scene::storyLabel(cluster, server, id.number, pictureWords())
-                                                         : scene::shortCommand(entry);
+        const std::string label =
+            look.options.isOfStory ? scene::storyLabel(cluster, server, id.number) : scene::shortCommand(entry);
         const std::string words(scene::cellWords(scene::entryFact(cluster, id.number, entry, {}), label));
         return !words.empty() && !shown.contains(words);
     });

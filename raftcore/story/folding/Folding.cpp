@@ -318,7 +318,9 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
         // A count of its servers would make a leader that is still heard sound like one in a minority.
         if (const auto count = std::ranges::find(text.next, std::string_view(kCannotCommit), &Text::source);
             count != text.next.end() && says(text, kHeartbeatsGoOn))
-            count->source = QT_TRANSLATE_NOOP("text", "%1 cannot commit without answers.");
+            count->source = std::next(count)->source == kHeartbeatsGoOn
+                                ? QT_TRANSLATE_NOOP("text", "%1 cannot commit without answers.")
+                                : QT_TRANSLATE_NOOP("text", "Now %1 cannot commit.");
         // The open command is the news of such a crash.
         if (says(text, kStillOpen))
             std::erase(text.next, Text(kNobodyLeads));

@@ -5,6 +5,7 @@
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Standing.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/Details.h"
 #include "widgets/scene/frame/StageFacts.h"
@@ -157,6 +158,15 @@ void FrameMaker::addLastCommitIndexes(Frame& frame) const {
             stop = history.previous(*stop, {raft::mark::kStop});
         if (stop)
             frame.lastCommitIndexes[host.id()] = history.stateAfter(*stop).server(host.id()).commitIndex;
+    }
+}
+
+void FrameMaker::addDelays(Frame& frame) const {
+    for (const raft::PlacedAction& placed : timeline_.history().actions()) {
+        if (placed.event >= frame.cluster.eventCount() || !placed.action.is<raft::action::Delay>())
+            continue;
+        if (const auto& message = book_.at(placed.event).event.message)
+            frame.delayed.push_back(message->id);
     }
 }
 
@@ -338,11 +348,11 @@ static void addCopiesUnderWay(raft::ServerId leader, raft::Index last, const raf
     }
 }
 
-/// The leader whose entries an action drops, or who gets a command; 0 for other events.
+/// The leader whose entries an action drops or delays, or who gets a command; 0 for other events.
 static raft::ServerId leaderActedOn(const raft::Event& last) {
     if (!last.action)
         return 0;
-    if (last.action->is<raft::action::Drop>() && last.message &&
+    if (last.action->is<raft::action::Drop, raft::action::Delay>() && last.message &&
         last.message->message->kind() == raft::MessageKind::appendEntries)
         return last.message->message->from;
     return (last.record.marks & raft::mark::kClient) != 0 ? last.record.server : 0;
@@ -533,6 +543,41 @@ static void addWaitingEntries(const raft::Cluster& cluster, std::vector<FigureAr
     }
 }
 
+/// The text of a fault says so if it takes a leader's majority away, and yet all servers go on hearing that leader.
+static void addNextHeartbeats(const raft::Cluster& cluster, const raft::BranchHistory& history,
+                              std::vector<FigureArrow>& arrows) {
+    using raft::story::Prospect;
+    if (raft::story::prospectOf(cluster) != Prospect::leaderLacksMajority ||
+        raft::story::prospectOf(history.stateAfter(cluster.eventCount() - 1)) == Prospect::leaderLacksMajority)
+        return;
+    // The run itself can go on with another action.
+    raft::Cluster later = cluster;
+    for (raft::EventIndex i = 0; i < kFarthest && later.nextEventTime() != raft::kNever; ++i) {
+        raft::Event event;
+        if (later.step(&event).kind != raft::EventKind::heartbeat || event.record.server != cluster.leader())
+            continue;
+        const auto getsThrough = [&cluster](const raft::InFlight& each) {
+            const raft::Host* receiver = cluster.findHost(each.message->to);
+            return each.fate == raft::LossReason::none && receiver && receiver->isActive();
+        };
+        if (!std::ranges::all_of(event.sent, getsThrough))
+            return;
+        for (const raft::InFlight& flight : event.sent)
+            arrows.push_back({flight});
+        return;
+    }
+}
+
+/// A message that somebody has delayed would seem to be gone until it arrives. It may share its line with another.
+static void addDelayedMessages(const Frame& frame, std::vector<FigureArrow>& arrows) {
+    for (const std::uint64_t id : frame.delayed) {
+        const auto isDrawn = [id](const FigureArrow& each) { return each.message.id == id; };
+        if (const raft::InFlight* flight = frame.cluster.findMessage(id);
+            flight && std::ranges::none_of(arrows, isDrawn))
+            arrows.push_back({*flight});
+    }
+}
+
 void FrameMaker::addArrows(Frame& frame, Arrows which) const {
     std::vector<FigureArrow> wanted;
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
@@ -548,8 +593,11 @@ void FrameMaker::addArrows(Frame& frame, Arrows which) const {
     if (const raft::ServerId leader = events > 0 ? leaderActedOn(book_.at(events - 1).event) : 0;
         which == Arrows::ofLastEvent && frame.cluster.findHost(leader))
         addCopiesUnderWay(leader, frame.cluster.server(leader).persistent.log.lastIndex(), frame.cluster, wanted);
-    if (which == Arrows::ofLastEvent && events > 0 && timeline_.history().actionAt(events - 1))
+    if (which == Arrows::ofLastEvent && events > 0 && timeline_.history().actionAt(events - 1)) {
         addWaitingEntries(frame.cluster, wanted);
+        if (frame.options.isOfStory && wanted.empty())
+            addNextHeartbeats(frame.cluster, timeline_.history(), wanted);
+    }
     // An author blocks messages only to set up what the caption describes.
     std::erase_if(wanted, [which](const FigureArrow& each) {
         return which == Arrows::withoutHeartbeats && each.isLost && each.message.fate != raft::LossReason::cut;
@@ -565,6 +613,8 @@ void FrameMaker::addArrows(Frame& frame, Arrows which) const {
     const raft::PlacedAction* last = events > 0 ? timeline_.history().actionAt(events - 1) : nullptr;
     if (which == Arrows::ofLastEvent && last && last->action.is<raft::action::Duplicate>() && wanted.size() == 1)
         wanted.push_back(FigureArrow(wanted.front()));
+    if (which == Arrows::ofLastEvent)
+        addDelayedMessages(frame, wanted);
     frame.arrows = std::move(wanted);
     frame.losses.clear();
 }

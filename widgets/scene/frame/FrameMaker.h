@@ -32,6 +32,8 @@ public:
     void addVictory(Frame& frame) const;
     /// Adds what the stopped servers of the shown branch last knew to be committed.
     void addLastCommitIndexes(Frame& frame) const;
+    /// Adds which of the messages in flight on the shown branch somebody has delayed.
+    void addDelays(Frame& frame) const;
     /// Makes a frame of the shown branch a figure, with at most one arrow from one server to another.
     void addArrows(Frame& frame, Arrows which) const;
 

@@ -54,6 +54,8 @@ struct MessageFact {
     bool meetsOneWayCut = false;
     /// In a video, how far it has come towards the broken link that loses it in no time, from 0 to 1.
     std::optional<double> towardsLoss{};
+    /// In a story, whether somebody has delayed it.
+    bool isDelayed = false;
 
     bool isReply() const { return shape >= MessageShape::granted; }
 

@@ -2,6 +2,7 @@
 #include "widgets/scene/frame/StageFacts.h"
 
 #include "raftcore/simulation/Parting.h"
+#include "raftcore/story/LogValues.h"
 #include "widgets/scene/frame/Details.h"
 #include "widgets/scene/frame/Revealing.h"
 
@@ -70,7 +71,6 @@ void readTimer(const raft::Host& host, const raft::Timing& timing, raft::Time ti
 }
 
 void readTail(const raft::Host& host, const Frame& frame, ServerFact& fact) {
-    const raft::Cluster& cluster = frame.cluster;
     const raft::ServerState& state = host.server.state();
     const raft::Log log = host.compactedLog();
     const raft::Index last = log.lastIndex();
@@ -80,7 +80,7 @@ void readTail(const raft::Host& host, const Frame& frame, ServerFact& fact) {
     fact.snapshotIndex = base;
     fact.snapshotTerm = log.baseTerm();
     for (raft::Index index = first; index <= last; ++index)
-        fact.tail.push_back(entryFact(cluster, index, log.at(index), shownState(frame, state, index)));
+        fact.tail.push_back(shownEntry(frame, state, index));
 }
 
 /// The longest write time on a slow disk; 0 if the disk is not slow.
@@ -108,7 +108,10 @@ raft::Store shownStore(const raft::Host& host, const Frame& frame) {
     raft::Store store = host.store;
     const raft::ServerState& state = host.server.state();
     const bool isDue = frame.options.isRecording && !host.paused && host.apply.time <= frame.cluster.now();
-    for (raft::Index index = state.lastApplied + 1;
+    const raft::Index covered = state.persistent.snapshotIndex();
+    if (isDue && state.lastApplied < covered && !host.isGuest())
+        store = raft::Store::fromBytes(state.persistent.snapshot->data);
+    for (raft::Index index = std::max(state.lastApplied, covered) + 1;
          isDue && index <= state.commitIndex && state.persistent.log.has(index); ++index) {
         if (const raft::Command* command = state.persistent.log.at(index).command())
             store.apply(*command, index);
@@ -215,9 +218,14 @@ ClientFact clientFact(const raft::Cluster& cluster, const raft::Client& client) 
 
 void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
     facts.hasArrows = frame.arrows.has_value();
+    const auto add = [&](const raft::InFlight& flight, raft::Time at) -> MessageFact& {
+        MessageFact& fact = facts.messages.emplace_back(messageFact(flight, at));
+        fact.isDelayed = std::ranges::contains(frame.delayed, flight.id);
+        return fact;
+    };
     if (facts.hasArrows) {
         for (const FigureArrow& arrow : *frame.arrows)
-            facts.messages.emplace_back(messageFact(arrow.message, arrow.message.since)).isLost = arrow.isLost;
+            add(arrow.message, arrow.message.since).isLost = arrow.isLost;
         return;
     }
     const auto isShown = [&frame](const raft::InFlight& flight) {
@@ -227,7 +235,7 @@ void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
         if (!isShown(flight))
             continue;
-        MessageFact& fact = facts.messages.emplace_back(messageFact(flight, time));
+        MessageFact& fact = add(flight, time);
         // In a recording, nobody can ask why a blocked message does not arrive.
         fact.isLost = frame.options.isRecording && flight.fate == raft::LossReason::blocked;
         if (frame.towardsLoss > 0 && isLostAtOnce(flight))
@@ -528,13 +536,34 @@ EntryState entryState(const raft::ServerState& server, const raft::Cluster& clus
     return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), hasCommittedIt) ? EntryState::committed : state;
 }
 
-EntryState shownState(const Frame& frame, const raft::ServerState& server, raft::Index index) {
+static EntryState shownState(const Frame& frame, const raft::ServerState& server, raft::Index index) {
     const EntryState state = entryState(server, frame.cluster, index);
     // A log that fades at a crash looks like one that is lost. It fades at the restart instead.
     if (const auto last = frame.lastCommitIndexes.find(server.id);
         state == EntryState::committed && last != frame.lastCommitIndexes.end() && index <= last->second)
         return EntryState::known;
     return state == EntryState::applied && !frame.options.showsApplied ? EntryState::known : state;
+}
+
+static bool isUnwritten(const raft::Host& host, raft::Index index) {
+    const raft::Log& stored = host.durable().log;
+    const bool isStored =
+        index <= stored.baseIndex() ||
+        (stored.has(index) && stored.termAt(index) == host.server.state().persistent.log.termAt(index));
+    // On a sound disk, the sign would flicker at every entry.
+    return !isStored && host.diskState != raft::DiskState::ok;
+}
+
+EntryFact shownEntry(const Frame& frame, const raft::ServerState& server, raft::Index index) {
+    const raft::Log& log = server.persistent.log;
+    EntryFact fact = entryFact(frame.cluster, index, log.at(index), shownState(frame, server, index));
+    const raft::Host* host = frame.options.isOfStory ? frame.cluster.findHost(server.id) : nullptr;
+    if (host && isUnwritten(*host, index))
+        fact.sign = EntrySign::unwritten;
+    // Its new value would be read as the latest one.
+    else if (host && fact.state != EntryState::uncommitted && raft::isFailedSwap(log, index))
+        fact.sign = EntrySign::failedSwap;
+    return fact;
 }
 
 std::string shortCommand(const raft::Entry& entry) {

@@ -29,6 +29,13 @@ enum class EntryState : std::uint8_t {
     lost,        ///< this server has deleted it in favour of its leader's entry
 };
 
+/// What a story has to say of an entry besides its progress.
+enum class EntrySign : std::uint8_t {
+    none,
+    unwritten,  ///< it is only in memory, since a slow or full disk has not stored it yet
+    failedSwap, ///< it is a compare-and-set that has changed nothing
+};
+
 struct EntryFact {
     raft::Index index = 0;
     raft::Term term = 0;
@@ -38,6 +45,7 @@ struct EntryFact {
     /// Whether it is a configuration with learners that leaves the voters as they were.
     bool addsLearner = false;
     bool isNoOp = false;
+    EntrySign sign = EntrySign::none;
 
     friend bool operator==(const EntryFact&, const EntryFact&) = default;
 };
@@ -314,8 +322,8 @@ std::vector<LostFact> lostFacts(const Frame& frame);
 EntryState entryState(const raft::ServerState& server, const raft::Log& committed, raft::Index index);
 /// The same, but also right after a broken rule, when servers have committed different entries at one index.
 EntryState entryState(const raft::ServerState& server, const raft::Cluster& cluster, raft::Index index);
-/// The look that a picture gives to that entry.
-EntryState shownState(const Frame& frame, const raft::ServerState& server, raft::Index index);
+/// That entry as a picture shows it.
+EntryFact shownEntry(const Frame& frame, const raft::ServerState& server, raft::Index index);
 
 /// An entry's command, shortened for a cell: "x=1", "x?", "−x", "x 1→2"; empty for a no-op, a configuration or a
 /// command without a name.

@@ -192,6 +192,16 @@ static void drawConfigurationSign(Sketch& sketch, const Rect& cell, bool isJoint
     sketch.disc(corner, radius, sketch.theme().stage, rim);
 }
 
+void drawEntrySign(Sketch& sketch, Point center, double radius, EntrySign sign) {
+    const Theme& theme = sketch.theme();
+    const Color color = sign == EntrySign::unwritten ? theme.ink : theme.danger;
+    sketch.disc(center, radius, theme.stage, {color, radius / 8, {}});
+    if (sign == EntrySign::unwritten)
+        sketch.hourglass(center, 0.58 * radius, color);
+    else
+        sketch.cross(center, 0.4 * radius, {color, radius / 4, {}});
+}
+
 void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::string_view command, CellFonts fonts) {
     const Theme& theme = sketch.theme();
     // An external log says only that this entry exists.
@@ -208,6 +218,13 @@ void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::st
     writeCell(sketch, cell, entry.term, words, fonts, ink);
     if (entry.isConfiguration)
         drawConfigurationSign(sketch, cell, entry.isJoint);
+    if (entry.sign != EntrySign::none) {
+        const double radius = 3.5 + 0.14 * std::min(cell.width, cell.height);
+        // It keeps clear of the term, and of the rings that a configuration has in its right corner.
+        const double aside = std::max(cell.width / 2 - 0.8 * radius, 0.35 * fonts.term + radius);
+        drawEntrySign(sketch, {cell.center().x + (entry.isConfiguration ? -aside : aside), cell.top() + radius / 4},
+                      radius, entry.sign);
+    }
 }
 
 /// The lines that can name a snapshot, the longest first.

@@ -30,6 +30,9 @@ double cellWidth(raft::Term term, std::string_view words, double height, CellFon
 /// narrow one it is left out.
 void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::string_view command, CellFonts fonts);
 
+/// Draws the sign that stands on the upper edge of such an entry.
+void drawEntrySign(Sketch& sketch, Point center, double radius, EntrySign sign);
+
 /// Draws everything that a snapshot covers as one block, with the index and term of its `last` entry.
 void drawSnapshot(Sketch& sketch, const Rect& place, const EntryFact& last, CellFonts fonts, const Words& words);
 /// The width that such a block needs to show both.

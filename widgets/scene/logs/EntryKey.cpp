@@ -41,6 +41,8 @@ std::vector<EntryKeyItem> entryKeyItems(raft::Term term, const StageFacts& facts
         items.push_back({words.say(name), EntryFact{1, term, state}});
     std::ranges::stable_partition(items,
                                   [&facts](const EntryKeyItem& each) { return hasEntryLike(*each.sample, facts); });
+    for (const auto& [sign, name] : signsIn(facts))
+        items.insert(items.begin(), {words.say(name), EntryFact{.sign = sign}});
     const auto hasChange = [](const raft::ServerState* each) {
         return each->persistent.log.has(each->configurationIndex);
     };
@@ -51,6 +53,24 @@ std::vector<EntryKeyItem> entryKeyItems(raft::Term term, const StageFacts& facts
 }
 
 } // namespace
+
+std::vector<std::pair<EntrySign, const char*>> signsIn(const StageFacts& facts) {
+    std::vector<std::pair<EntrySign, const char*>> signs{{EntrySign::unwritten, kNotOnDisk},
+                                                         {EntrySign::failedSwap, kSwapFailed}};
+    std::erase_if(signs, [&facts](const auto& sign) {
+        return std::ranges::none_of(facts.servers, [&sign](const ServerFact& each) {
+            return std::ranges::contains(each.tail, sign.first, &EntryFact::sign);
+        });
+    });
+    return signs;
+}
+
+void drawKeySample(Sketch& sketch, Point center, double size, const EntryFact& sample) {
+    if (sample.sign == EntrySign::none)
+        drawEntry(sketch, around(center, 0.9 * size, size), sample, {}, {});
+    else
+        drawEntrySign(sketch, center, 0.52 * size, sample.sign);
+}
 
 void drawEntryKey(Sketch& sketch, const Rect& line, const StageFacts& facts, const ShownLogs& logs, bool hasTerms,
                   Font font, const Words& words) {
@@ -75,7 +95,7 @@ void drawEntryKey(Sketch& sketch, const Rect& line, const StageFacts& facts, con
     sketch.show({});
     for (const EntryKeyItem& item : items) {
         if (item.sample)
-            drawEntry(sketch, around(at + Point{font.size / 2, 0}, 0.9 * font.size, font.size), *item.sample, {}, {});
+            drawKeySample(sketch, at + Point{font.size / 2, 0}, font.size, *item.sample);
         sketch.centeredText(at + Point{indentOf(item), 0}, item.name, font, sketch.theme().soft, Anchor::left);
         at.x += widthOf(item);
     }

@@ -106,8 +106,8 @@ void LogPainter::drawCell(const raft::ServerState& server, raft::Index index, do
     const Id id = entryId(server.id, index);
     cells_.show(id);
     const bool isWhole = seen.width > whole.width - 0.5 && seen.height > whole.height - 0.5;
-    drawEntry(cells_, seen, entryFact(frame_.cluster, index, entry, shownState(frame_, server, index)),
-              frame_.options.isOfStory ? storyLabel(frame_.cluster, server, index, canvas_.words) : shortCommand(entry),
+    drawEntry(cells_, seen, shownEntry(frame_, server, index),
+              frame_.options.isOfStory ? storyLabel(frame_.cluster, server, index) : shortCommand(entry),
               isWhole ? geometry_.fonts : CellFonts());
     addPart(id, seen);
 }

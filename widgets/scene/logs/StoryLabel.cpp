@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/logs/StoryLabel.h"
 
-#include "raftcore/story/LogValues.h"
 #include "widgets/scene/frame/StageFacts.h"
 
 namespace scene {
@@ -29,14 +28,10 @@ static std::string labelOfConfiguration(const raft::Cluster& cluster, const raft
            (added.empty() ? "" : "+" + cluster.nameOf(*added.begin()));
 }
 
-std::string storyLabel(const raft::Cluster& cluster, const raft::ServerState& server, raft::Index index,
-                       const Words& words) {
+std::string storyLabel(const raft::Cluster& cluster, const raft::ServerState& server, raft::Index index) {
     const raft::Log& log = server.persistent.log;
     if (log.at(index).configuration())
         return labelOfConfiguration(cluster, log, index);
-    // Its new value would be read as the latest one.
-    if (entryState(server, cluster, index) != EntryState::uncommitted && raft::isFailedSwap(log, index))
-        return words.say(QT_TRANSLATE_NOOP("text", "cas failed"));
     // Nothing in an export explains "x?".
     if (const raft::Command* command = log.at(index).command(); command && command->kind == raft::CommandKind::get)
         return "get " + command->key;

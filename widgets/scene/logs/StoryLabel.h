@@ -2,13 +2,11 @@
 #pragma once
 
 #include "raftcore/simulation/Cluster.h"
-#include "widgets/scene/picture/Words.h"
 
 namespace scene {
 
 /// What stands with an entry's term in the export of a story, where nobody can click it to learn more: its command,
-/// "cas failed", or the voter that a configuration adds or takes away, as in "+S4". Empty if it has its usual name.
-std::string storyLabel(const raft::Cluster& cluster, const raft::ServerState& server, raft::Index index,
-                       const Words& words);
+/// or the voter that a configuration adds or takes away, as in "+S4". Empty if it has its usual name.
+std::string storyLabel(const raft::Cluster& cluster, const raft::ServerState& server, raft::Index index);
 
 } // namespace scene

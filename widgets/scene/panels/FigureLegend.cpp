@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/panels/LegendSamples.h"
 
+#include "widgets/scene/frame/LinkWords.h"
+#include "widgets/scene/logs/EntryKey.h"
+#include "widgets/scene/stage/MessageKey.h"
+
 #include <set>
 
 // The legend below a figure has only the marks that the figure uses.
@@ -40,6 +44,8 @@ const std::vector<FigureItem> kFigureSamples{
     {EntryState::known, QT_TRANSLATE_NOOP("text", "committed"), kEntrySample},
     {EntryState::applied, QT_TRANSLATE_NOOP("text", "committed and applied"), kEntrySample},
     {EntryState::lost, QT_TRANSLATE_NOOP("text", "an entry of term %1 stood here before"), 66},
+    {&Samples::unwritten, kNotOnDisk, 24},
+    {&Samples::failedSwap, kSwapFailed, 24},
     {&Samples::snapshot, QT_TRANSLATE_NOOP("text", "snapshot up to index %1"), 74},
     {&Samples::configuration, QT_TRANSLATE_NOOP("text", "configuration: who votes"), kEntrySample},
     {&Samples::progress, "nextIndex, matchIndex"},
@@ -56,8 +62,10 @@ const std::vector<FigureItem> kFigureSamples{
     {MessageShape::granted, QT_TRANSLATE_NOOP("text", "entries accepted")},
     {MessageShape::denied, QT_TRANSLATE_NOOP("text", "refusal")},
     {MessageShape::installSnapshot, QT_TRANSLATE_NOOP("text", "message with a snapshot"), 48},
+    {&Samples::delayedMessage, kDelayedMessage, 24},
     {&Samples::lostMessage, QT_TRANSLATE_NOOP("text", "lost message"), 24},
     {&Samples::partition, QT_TRANSLATE_NOOP("text", "partition"), kEntrySample},
+    {&Samples::slowLink, QT_TRANSLATE_NOOP("text", "slow or lossy link"), 42},
     {&Samples::cutLink, QT_TRANSLATE_NOOP("text", "cut link"), 60},
     {&Samples::oneWayCut, QT_TRANSLATE_NOOP("text", "cut in this direction")}};
 
@@ -77,13 +85,18 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const Frame& frame,
     addIf(id.subject == Subject::loss, &Samples::lostMessage);
     addIf(id.subject == Subject::side, &Samples::partition);
     addIf(id.subject == Subject::violation, &Samples::witness);
-    for (const LinkFact& link : facts.links)
-        addIf(id == linkId(link.low, link.high) && (link.up.cut || link.down.cut) &&
-                  facts.sideOf(link.low) == facts.sideOf(link.high),
-              link.up.cut && link.down.cut ? &Samples::cutLink : &Samples::oneWayCut);
+    for (const LinkFact& link : facts.links) {
+        if (id != linkId(link.low, link.high) || facts.sideOf(link.low) != facts.sideOf(link.high))
+            continue;
+        const bool isBroken = link.up.cut && link.down.cut;
+        addIf(link.up.cut || link.down.cut, isBroken ? &Samples::cutLink : &Samples::oneWayCut);
+        addIf(!isBroken && (link.up.latency > 0 || link.down.latency > 0 || link.up.loss > 0 || link.down.loss > 0),
+              &Samples::slowLink);
+    }
     for (const MessageFact& message : facts.messages) {
         const Samples::Draw vote = message.shape == MessageShape::denied ? &Samples::deniedVote : &Samples::vote;
         addIf(id == messageId(message.id), message.isVote ? Samples::Sample(vote) : message.shape);
+        addIf(id == messageId(message.id) && message.isDelayed, &Samples::delayedMessage);
     }
     const ServerFact* server = facts.find(id.server);
     if (!server)
@@ -101,10 +114,15 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const Frame& frame,
     }
     for (const Badge& badge : badgesOf(*server, Words()))
         addIf(id.subject == Subject::condition, badge);
+    addIf(id.subject == Subject::condition && !blockadeOf(server->id, frame.cluster, Words()).empty(),
+          Badge{BadgeKind::blocked, {}});
     const raft::ServerState& state = frame.cluster.server(id.server);
     if (id.subject == Subject::entry && state.persistent.log.has(id.number)) {
-        samples.emplace_back(shownState(frame, state, id.number));
-        addIf(state.persistent.log.at(id.number).configuration() != nullptr, &Samples::configuration);
+        const EntryFact entry = shownEntry(frame, state, id.number);
+        samples.emplace_back(entry.state);
+        addIf(entry.isConfiguration, &Samples::configuration);
+        addIf(entry.sign == EntrySign::unwritten, &Samples::unwritten);
+        addIf(entry.sign == EntrySign::failedSwap, &Samples::failedSwap);
     }
     return samples;
 }

@@ -77,6 +77,13 @@ public:
     void lostMessage(const Rect& place) const {
         sketch_.cross(place.center(), 8 * unit_, {sketch_.theme().danger, 3.4 * unit_, {}});
     }
+    void delayedMessage(const Rect& place) const { drawDelaySign(sketch_, place.center(), 10 * unit_); }
+    void unwritten(const Rect& place) const {
+        drawEntrySign(sketch_, place.center(), 10 * unit_, EntrySign::unwritten);
+    }
+    void failedSwap(const Rect& place) const {
+        drawEntrySign(sketch_, place.center(), 10 * unit_, EntrySign::failedSwap);
+    }
     void several(const Rect& place) const {
         draw(place, MessageShape::granted);
         sketch_.centeredText(place.center() + Point{28, -8} * unit_, "×6", {13 * unit_, Weight::bold},
@@ -113,6 +120,11 @@ public:
             sketch_.line(end, end + Point{side * 22 * unit_, 0}, {bar.color, bar.width, {5 * unit_, 5 * unit_}});
             sketch_.line(end - Point{0, 7 * unit_}, end + Point{0, 7 * unit_}, bar);
         }
+    }
+
+    void slowLink(const Rect& place) const {
+        sketch_.line({place.x, place.center().y}, {place.right(), place.center().y},
+                     {sketch_.theme().soft, 1.8, {10, 6}});
     }
 
     void oneWayCut(const Rect& place) const {

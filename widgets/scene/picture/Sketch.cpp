@@ -72,6 +72,13 @@ void Sketch::tick(Point center, double reach, Stroke stroke) {
         stroke);
 }
 
+void Sketch::hourglass(Point center, double reach, Color color) {
+    const Stroke glass{color, reach / 4, {}};
+    const double half = 0.7 * reach;
+    polygon({center + Point{-half, -reach}, center + Point{half, -reach}, center}, {}, glass);
+    polygon({center + Point{-half, reach}, center + Point{half, reach}, center}, color, glass);
+}
+
 void Sketch::picture(const Picture& picture, Point corner) {
     for (const Layer& layer : picture.layers) {
         for (const Primitive& primitive : layer.primitives) {

@@ -132,6 +132,8 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     // Beside the values, it is the point that a crash forgets them.
     if (look.options.isOfStory && !look.options.showKeys)
         frames_.addLastCommitIndexes(*frame_);
+    if (look.options.isOfStory)
+        frames_.addDelays(*frame_);
     frame_->selected = state.selected;
     frame_->isStepping = look.slide ? state.isStill : !state.isPlaying && !state.isStill;
     frame_->hidesFuture = state.hidesFuture;
@@ -223,7 +225,8 @@ void SheetMaker::leaveOut(Frame& frame) const {
     const auto consider = [&](const raft::InFlight& flight, bool waits) {
         const raft::Message& message = *flight.message;
         const bool isSpare = waits && (isBeat(message) || !piles.emplace(message.from, message.to).second);
-        if (isHidden(flight) || isSpare)
+        const bool isAwaited = !state_.hidesMessages && std::ranges::contains(frame.delayed, flight.id);
+        if ((isHidden(flight) && !isAwaited) || isSpare)
             frame.unseen.push_back(flight.id);
     };
     for (const raft::InFlight& flight : frame.cluster.inFlight())

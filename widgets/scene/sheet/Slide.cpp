@@ -72,7 +72,7 @@ void SlideSurvey::addMoment(const raft::Cluster& cluster) {
         const raft::Index last = std::min(log.lastIndex(), kMostColumnsMeasured);
         room.commands.resize(std::max(room.commands.size(), static_cast<std::size_t>(last)));
         for (raft::Index index = log.baseIndex() + 1; index <= last; ++index) {
-            const std::string label = storyLabel(cluster, cluster.server(fact.id), index, words_);
+            const std::string label = storyLabel(cluster, cluster.server(fact.id), index);
             double& widest = room.commands[static_cast<std::size_t>(index - 1)];
             widest =
                 std::max(widest, measure_.width(cellWords(entryFact(cluster, index, log.at(index), {}), label), font) /

@@ -92,14 +92,33 @@ bool FrameWriter::open(const Beats& beats, const ScriptPlan& plan, raft::EventIn
     return true;
 }
 
+/// Whether the last of these events is the arrival of a delayed message that changes nothing.
+static bool endsDelayInVain(const raft::BranchHistory& history, raft::EventIndex events) {
+    if (events == 0 || history.record(events - 1).kind != raft::EventKind::deliver)
+        return false;
+    const raft::Cluster before = history.stateAfter(events - 1);
+    const raft::InFlight* flight = before.nextDelivery();
+    if (!flight || flight->arrived || flight->message->isClients())
+        return false;
+    const raft::Message& message = *flight->message;
+    return flight->due - flight->sent > before.linkTiming(message.from, message.to).latency.high &&
+           (history.record(events - 1).marks & raft::mark::kCommit) == 0 && before.findHost(message.to) &&
+           before.server(message.to).role == history.stateAfter(events).server(message.to).role &&
+           before.server(message.to).persistent == history.stateAfter(events).server(message.to).persistent;
+}
+
 void FrameWriter::play(const Beat& beat, double speed) {
     // The share of the time that goes to the beginning, if the middle is left out.
     constexpr double kBeginning = 0.6;
-    timeline_.seek(beat.events);
+    const raft::BranchHistory& history = timeline_.history();
+    // Such a message would leave no trace beside its text, so it waits at its receiver while that is read.
+    const bool waitsAtReceiver = !beat.goesOn && endsDelayInVain(history, beat.events);
+    timeline_.seek(beat.events - (waitsAtReceiver ? 1 : 0));
+    if (waitsAtReceiver)
+        timeline_.advanceTo(history.timeAfter(beat.events));
     if (!beat.goesOn)
         script_.texts.push_back(beat.text);
     // A message that somebody has dropped is what the text is about.
-    const raft::BranchHistory& history = timeline_.history();
     const bool isDrop = beat.events > 0 && history.actionAt(beat.events - 1) &&
                         (history.record(beat.events - 1).marks & raft::mark::kLoss) != 0;
     // After an action of the same moment, what has faded out would come back.
@@ -107,6 +126,8 @@ void FrameWriter::play(const Beat& beat, double speed) {
                               script_.frames.back().events + 1 == beat.events &&
                               script_.frames.back().time == timeline_.moment().time;
     stay(beat.still, speed, isDrop ? beat.still : staysSettled ? 0 : kLossFades);
+    if (waitsAtReceiver)
+        timeline_.seek(beat.events);
     const bool hasSettled = beat.still > kLossFades && !isDrop;
     const double skips = beat.way.secondsAt(speed) - beat.moves;
     const double begin = due_;

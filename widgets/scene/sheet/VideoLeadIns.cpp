@@ -16,14 +16,6 @@ namespace scene {
 /// How many events before a step are searched for a repair or an election.
 static constexpr raft::EventIndex kFarthest = 100;
 
-std::optional<raft::EventIndex> firstMarked(const raft::BranchHistory& history, raft::EventIndex from,
-                                            raft::EventIndex end, std::uint16_t mark) {
-    std::optional<raft::EventIndex> first;
-    for (auto each = history.previous(end, {mark}); each && *each >= from; each = history.previous(*each, {mark}))
-        first = each;
-    return first;
-}
-
 bool hasCandidateAfter(const raft::BranchHistory& history, raft::EventIndex events) {
     const auto campaigns = [](const raft::Host& host) { return host.server.state().role == raft::Role::candidate; };
     const raft::Cluster cluster = history.stateAfter(events);
@@ -237,8 +229,7 @@ static void addRejection(const ScriptStep& step, const raft::EventRecord& stepDo
 /// A leader that loses its crown before the first words of a step would seem to time out while it leads.
 static void addEarlierStepDown(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex last,
                                const Words& words, LeadIns& texts) {
-    const auto event =
-        firstMarked(history, from, texts.empty() ? last : texts.front().events - 1, raft::mark::kStepDown);
+    const auto event = history.first(from, texts.empty() ? last : texts.front().events - 1, {raft::mark::kStepDown});
     if (!event)
         return;
     const raft::ServerId id = history.record(*event).server;
@@ -273,7 +264,7 @@ static std::optional<raft::EventIndex> jointBetween(const raft::Timeline& timeli
 static std::optional<raft::EventIndex> requestBetween(const raft::Timeline& timeline, raft::EventIndex from,
                                                       raft::EventIndex end) {
     const raft::BranchHistory& history = timeline.history();
-    if (const auto command = firstMarked(history, from, end, raft::mark::kClient))
+    if (const auto command = history.first(from, end, {raft::mark::kClient}))
         return command;
     if (const auto joint = jointBetween(timeline, from, end))
         return joint;
@@ -287,10 +278,9 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
     const raft::EventIndex last = step.events - 1;
     const raft::EventRecord outcome = history.record(last);
     // The step sums up several elections.
-    if (from > 0 && (outcome.marks & raft::mark::kLeader) != 0 &&
-        firstMarked(history, from, last, raft::mark::kLeader)) {
+    if (from > 0 && (outcome.marks & raft::mark::kLeader) != 0 && history.first(from, last, {raft::mark::kLeader})) {
         const auto begin =
-            firstMarked(history, from, last, raft::mark::kElection | raft::mark::kStepDown | raft::mark::kLeader);
+            history.first(from, last, {raft::mark::kElection | raft::mark::kStepDown | raft::mark::kLeader});
         return {{.events = *begin + 1,
                  .text = words.say(QT_TRANSLATE_NOOP("text", "One leader follows another.")),
                  .isLasting = true}};

@@ -21,10 +21,6 @@ struct LeadIn {
 /// In the order of their moments.
 using LeadIns = std::vector<LeadIn>;
 
-/// The first event with one of these marks from `from` on, before `end`.
-std::optional<raft::EventIndex> firstMarked(const raft::BranchHistory& history, raft::EventIndex from,
-                                            raft::EventIndex end, std::uint16_t mark);
-
 /// For the way from `from` to a step, on the current branch.
 LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Timeline& timeline, const Words& words);
 

@@ -21,9 +21,11 @@ static auto looksOf(const raft::Host& host, bool isOfSteps) {
     raft::Index next = 0;
     for (const raft::Progress& peer : state.peers)
         next += peer.nextIndex;
-    return std::tuple(state.role, host.stopped, host.paused, state.persistent.currentTerm, state.persistent.votedFor,
-                      state.persistent.log.hash(), state.commitIndex, state.votesGranted.size(),
-                      state.votesDenied.size(), next, isOfSteps ? state.leader : raft::ServerId{0});
+    const bool showsDisk = isOfSteps && host.diskState == raft::DiskState::slow;
+    return std::tuple(showsDisk ? host.durable().log.hash() : 0, state.role, host.stopped, host.paused,
+                      state.persistent.currentTerm, state.persistent.votedFor, state.persistent.log.hash(),
+                      state.commitIndex, state.votesGranted.size(), state.votesDenied.size(), next,
+                      isOfSteps ? state.leader : raft::ServerId{0});
 }
 
 /// `cluster` is as it is before the event.

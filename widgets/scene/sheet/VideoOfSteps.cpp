@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/folding/Folding.h"
 #include "raftcore/story/folding/StepTexts.h"
@@ -52,7 +53,7 @@ raft::EventIndex firstAlike(const raft::BranchHistory& history, raft::EventIndex
 /// The first action, command or timeout between two steps. What comes before it still belongs to the earlier step.
 raft::EventIndex beginningOf(const raft::BranchHistory& history, raft::EventIndex from, raft::EventIndex step) {
     constexpr std::uint16_t kBeginnings = raft::mark::kAction | raft::mark::kClient | raft::mark::kElection;
-    return firstMarked(history, from, step, kBeginnings).value_or(from);
+    return history.first(from, step, {kBeginnings}).value_or(from);
 }
 
 /// The kinds of cuts that a step can take, in the order in which they are made.
@@ -71,6 +72,7 @@ int roundOf(Cut cut, const ScriptStep& step) {
         return 0;
     case Cut::explanation:
         return parts.hasRareAside ? 4 : parts.isRoutine ? 2 : 3;
+    case Cut::wordsOnWay:
     case Cut::way:
         // A command's way to its commit looks the same each time, but the author has sent it.
         return parts.sending.empty() ? 6 : 4;
@@ -220,11 +222,6 @@ private:
                (!mustWait && step.parts.original.starts_with(leadIn.text));
     }
 
-    /// Whether what leads to a step is seen.
-    [[nodiscard]] bool playsWay(const ScriptStep& step) const {
-        return !step.has(Cut::way) || waysWithoutWords_.contains(step.events);
-    }
-
     /// Makes the beats of a step, as far as it is not cut.
     void addBeats(ScriptStep step, const LeadIns& leadIns) {
         std::string& text = step.text.main;
@@ -236,10 +233,10 @@ private:
         // down is a part of the text that the author has replaced.
         std::string before;
         std::string listed;
-        bool isShown = step.has(Cut::way) && playsWay(step) && !leadIns.empty();
+        bool isShown = step.has(Cut::wordsOnWay) && !leadIns.empty();
         if (isShown)
             beats_.push_back({leadIns.front().events, step.text});
-        for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
+        for (const LeadIn& each : step.has(Cut::way) || step.has(Cut::wordsOnWay) ? LeadIns() : leadIns) {
             const std::string earlier = step.isReworded ? "" : before;
             if (!each.brief.empty() && step.has(Cut::aside) && !beats_.empty()) {
                 // These words are about a state that passes, so they do not stay above the step's own.
@@ -287,7 +284,7 @@ private:
             return !each.has(Cut::step) && wayOf(history_.record(event)).first == each.events - 1;
         });
         return next == steps_.end() || isOfEarlier || (next + 1 == steps_.end() && endsEarlier()) ||
-               (playsWay(*next) && !next->has(Cut::step) &&
+               (!next->has(Cut::way) && !next->has(Cut::step) &&
                 std::none_of(plan_.unticked.begin(), plan_.unticked.end(), isAhead));
     }
 
@@ -391,12 +388,15 @@ private:
 
     /// An election without time for words on its way can still play, under the text of its victory. A jump would turn a
     /// follower into a leader. A command does not play so, since nothing may be called committed before it is.
-    void playWayIfItFits(const ScriptStep& step) {
-        if (playsWay(step) || step.events == 0 || (history_.record(step.events - 1).marks & raft::mark::kLeader) == 0)
+    void playWayIfItFits(ScriptStep& step) {
+        if (!step.has(Cut::way) || step.events == 0 ||
+            (history_.record(step.events - 1).marks & raft::mark::kLeader) == 0)
             return;
-        waysWithoutWords_.insert(step.events);
+        const std::set<Cut> before = step.cuts;
+        step.cuts.erase(Cut::way);
+        step.cuts.insert(Cut::wordsOnWay);
         if (!fits(kFirstDeepRound))
-            waysWithoutWords_.erase(step.events);
+            step.cuts = before;
     }
 
     /// Cuts until the video is short enough. Then it takes back the cuts for which there is time after all.
@@ -430,7 +430,7 @@ private:
             hasGap = hasGap || step->has(Cut::step);
         }
         // Once the author has ticked something, the steps come with their cuts.
-        for (const ScriptStep& step : steps_)
+        for (ScriptStep& step : steps_)
             playWayIfItFits(step);
     }
 
@@ -502,6 +502,11 @@ private:
             return;
         for (const Beat& beat : beats_)
             writer.play(beat, speedOf(beat));
+        const auto isDelay = [&script](const raft::PlacedAction& each) {
+            return each.event < script.to && each.action.is<raft::action::Delay>();
+        };
+        if (!script.samples.empty() && std::ranges::any_of(history_.actions(), isDelay))
+            script.samples.front().isDelayed = true;
     }
 
     raft::Timeline& timeline_;
@@ -516,8 +521,6 @@ private:
     VideoNews news_;
     /// For the moment of each text, the last event count at which it is true.
     std::map<raft::EventIndex, raft::EventIndex> ends_;
-    /// The moments of steps whose way is cut, but plays under their own text.
-    std::set<raft::EventIndex> waysWithoutWords_;
     /// What is left of the steps after their cuts.
     std::vector<ScriptStep> told_;
     Beats beats_;

@@ -11,6 +11,8 @@ static constexpr double kSkipped = 0.25;
 static constexpr double kTimersSeen = 1;
 static constexpr double kTimersWatched = 2.5;
 static constexpr double kMessageSeen = 1;
+/// How long the wait for a slow disk takes, in seconds.
+static constexpr double kDiskSeen = 2;
 /// How long a video shows a client that waits for a repair, in seconds.
 static constexpr double kWaitSeen = 2;
 
@@ -34,7 +36,10 @@ VideoWay::VideoWay(const raft::BranchHistory& history, const std::vector<News>& 
     std::stable_sort(between.begin(), between.end(), [](const News& a, const News& b) { return a.from < b.from; });
     for (const News& each : between) {
         const bool isTimeout = (history.record(each.event).marks & raft::mark::kElection) != 0;
-        if (each.from > done && (!isTimeout || timers == Timers::skipped))
+        if (each.from > done && timers != Timers::skipped &&
+            history.record(each.event).kind == raft::EventKind::persisted)
+            pieces_.push_back({done, each.from, kDiskSeen, true});
+        else if (each.from > done && (!isTimeout || timers == Timers::skipped))
             pieces_.push_back(
                 {done, each.from, isLongWait(history, each.event, each.from - done) ? kWaitSeen : kSkipped});
         else if (each.from > done)

@@ -13,6 +13,8 @@ static raft::Text kindOf(const MessageFact& message) {
     if (message.isLost)
         return message.meetsOneWayCut ? QT_TRANSLATE_NOOP("text", "cut in this direction")
                                       : QT_TRANSLATE_NOOP("text", "lost message");
+    if (message.isDelayed)
+        return kDelayedMessage;
     switch (message.shape) {
     case MessageShape::requestVote:
         return "RequestVote";
@@ -45,7 +47,8 @@ MessageKey::MessageKey(const std::vector<MessageFact>& messages, double fontSize
     , glyph_(fontSize * kGlyphHeight / kGlyphText) {
     // Where room is short, the last items are left out. A heartbeat is guessed more easily than a red cross.
     const auto order = [](const MessageFact& each) {
-        return std::tuple(each.shape == MessageShape::heartbeat && !each.isLost, each.isLost, each.shape, each.isVote);
+        return std::tuple(!each.isDelayed, each.shape == MessageShape::heartbeat && !each.isLost, each.isLost,
+                          each.shape, each.isVote);
     };
     const auto add = [&](const MessageFact& sample) {
         const std::string name = canvas.words.say(kindOf(sample));
@@ -56,6 +59,9 @@ MessageKey::MessageKey(const std::vector<MessageFact>& messages, double fontSize
         if (message.isLost)
             add(message);
         message.isLost = false;
+        if (message.isDelayed)
+            add(message);
+        message.isDelayed = false;
         message.entries.resize(std::min<std::size_t>(message.entries.size(), 1));
         add(message);
     }
@@ -87,6 +93,8 @@ void MessageKey::draw(Sketch& sketch, const Rect& place) const {
                            {sketch.theme().danger, 0.09 * glyph_, {}});
         else if (item.sample.isLost)
             sketch.cross(center, 0.25 * glyph_, {sketch.theme().danger, 0.12 * glyph_, {}});
+        else if (item.sample.isDelayed)
+            drawDelaySign(sketch, center, 0.36 * glyph_);
         else
             drawMessage(sketch, item.sample, {center, 0, glyph_, font_.size, glyph_});
         sketch.centeredText(left + Point{kKeySample * glyph_, 0}, item.name, font_, sketch.theme().soft, Anchor::left);

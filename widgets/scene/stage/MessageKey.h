@@ -7,6 +7,8 @@
 /// Names the kinds of some messages, so that a still picture or a video can be read without the legend.
 namespace scene {
 
+inline constexpr const char* kDelayedMessage = QT_TRANSLATE_NOOP("text", "delayed message");
+
 class MessageKey {
 public:
     MessageKey(const std::vector<MessageFact>& messages, double fontSize, const Canvas& canvas);

@@ -138,7 +138,7 @@ std::vector<DrawnMessage> placeMessages(const std::vector<MessageFact>& messages
         if (const auto drawn = placeMessage(*byTrack[i], layout, taken)) {
             const auto neighbours = std::span(all).subspan(first);
             const auto alike = std::find_if(neighbours.begin(), neighbours.end(), [&](const DrawnMessage& each) {
-                return isAlike(*each.fact, *drawn->fact) &&
+                return isAlike(*each.fact, *drawn->fact) && each.fact->isDelayed == drawn->fact->isDelayed &&
                        distance(each.pose.center, drawn->pose.center) < layout.sizes.glyph * 0.9;
             });
             if (alike == neighbours.end())

@@ -168,6 +168,8 @@ private:
                 std::find_if(holder->tail.begin(), holder->tail.end(), std::mem_fn(&EntryFact::isConfiguration));
             change != holder->tail.end())
             rows.emplace_back(*change, QT_TRANSLATE_NOOP("text", "a change of members"));
+        for (const auto& [sign, words] : signsIn(facts_))
+            rows.emplace_back(EntryFact{.sign = sign}, words);
         const bool hasValues = std::any_of(facts_.servers.begin(), facts_.servers.end(),
                                            [](const ServerFact& each) { return !each.keys.empty(); });
         if (hasValues)
@@ -192,7 +194,7 @@ private:
             if (hasValues && words == rows.back().second)
                 drawValueSign(sketch_, middle, 0.55 * font.size);
             else if (sample)
-                drawEntry(sketch_, around(middle, 0.9 * font.size, font.size), *sample, {}, {});
+                drawKeySample(sketch_, middle, font.size, *sample);
             sketch_.centeredText(at + Point{sample ? line : 0, 0}, canvas_.words.say(words), font, canvas_.theme.soft,
                                  Anchor::left);
             at.y += line;
