@@ -122,9 +122,11 @@ TEST_F(ClientScenes, AnOldAnswerDoesNotStandUnderALaterFault) {
 TEST_F(ClientScenes, ARaceOfCompareAndSetsShowsWhichHasFailed) {
     act(write(293, "lock=free") + ", " + write(394, "cas lock free ann") + ", " + write(394, "cas lock free bob"), 70);
     EXPECT_TRUE(has(texts(), "Competing clients send")) << raft::listOf(texts(), "\n");
+    settings_.hasLegend = true;
     const Texts words = wordsOfFigure();
     EXPECT_TRUE(has(words, "free→ann"));
-    EXPECT_TRUE(has(words, "cas failed"));
+    EXPECT_TRUE(has(words, "free→bob"));
+    EXPECT_TRUE(has(words, "compare failed: no effect"));
     EXPECT_TRUE(has(words, "answer: failed"));
 }
 

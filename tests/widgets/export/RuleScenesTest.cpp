@@ -167,7 +167,7 @@ TEST_F(RuleScenes, AStaleReadFromANewLeaderNamesItsCause) {
         {"at": 1288, "do": "read", "key": "x", "server": "leader", "mode": "local"})",
         110);
     expectEverywhere(
-        "x was already 2 when it asked. This is a local read, and the new leader learns of that commit only");
+        "x was already 2 when the client asked. This is a local read, and the new leader learns of that commit only");
 }
 
 TEST_F(RuleScenes, TheLastHeartbeatOfADeposedLeaderIsNoStep) {
