@@ -442,9 +442,19 @@ void Commands::commit(const Telling& telling) {
             done_.erase(done_.begin());
         each = open_.erase(each);
     }
+    const auto isUnanswered = [this, &log](Index index) {
+        const auto first = log.has(index) ? done_.find({index, log.termAt(index)}) : done_.end();
+        return first != done_.end() && first->second.isUnanswered && !isFailedSwap(log, index);
+    };
+    const auto last = done.empty() ? done_.end() : done_.find({done.back().index, done.back().entry.term});
+    const bool isFailedRetry = telling.isSound && last != done_.end() && isUnanswered(last->second.sameAs) &&
+                               log.has(last->first.first) && isFailedSwap(log, last->first.first);
     if (!done.empty())
         tellCommitted(telling, std::move(done), hasOldEntries, since);
-    if (!unanswered.empty())
+    if (isFailedRetry)
+        addSentences(telling.steps.back().text,
+                     QT_TRANSLATE_NOOP("text", "So the client is told “failed”, although its first try has worked."));
+    else if (!unanswered.empty())
         addSentences(telling.steps.back().text,
                      counted(unanswered.size(), kUnansweredIsKept, kUnansweredAreKept, {commandNames(unanswered)}));
     if (!replaced.empty())

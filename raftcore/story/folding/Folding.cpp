@@ -511,6 +511,9 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     // It would seem to be about the command that a follower has just got.
     if (!steps.back().commands.empty() && steps.back().commands.back().index > end.committed().lastIndex())
         return {};
+    // After a command that has run twice, it would reassure about the wrong thing.
+    if (std::ranges::any_of(steps, [](const StoryStep& each) { return says(each.text, kAppendsDuplicate); }))
+        return {};
     const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
     // Nobody doubts that after a handover.
     const auto handovers =

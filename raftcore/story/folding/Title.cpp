@@ -219,6 +219,8 @@ static std::string troubleOfClients(const std::vector<StoryStep>& steps) {
         return asWords(QT_TRANSLATE_NOOP("text", "a stale read"));
     if (std::ranges::any_of(steps, losesWrite))
         return asWords(QT_TRANSLATE_NOOP("text", "a lost write"));
+    if (tells(steps, story::kAppendsDuplicate) && std::ranges::any_of(steps, leavesWriteOpen))
+        return asWords(QT_TRANSLATE_NOOP("text", "a retry that runs twice"));
     if ((tells(steps, story::kUnansweredIsKept) || tells(steps, story::kUnansweredAreKept)) &&
         std::ranges::any_of(steps, leavesWriteOpen))
         return asWords(QT_TRANSLATE_NOOP("text", "a write that survives without an answer"));
