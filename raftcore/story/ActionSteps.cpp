@@ -7,6 +7,7 @@
 #include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/Followers.h"
+#include "raftcore/story/Retries.h"
 #include "raftcore/story/Settings.h"
 #include "raftcore/story/Standing.h"
 
@@ -117,14 +118,14 @@ private:
         const bool missedElection =
             action_.is<action::Restart>() && leader != 0 &&
             cluster_.server(leader).persistent.currentTerm > cluster_.server(id).persistent.currentTerm;
+        std::vector<IndexedEntry> own = inPlacesOf(step.commands, cluster_.server(id).persistent.log);
+        own.append_range(earlierTriesOf(step.commands, cluster_.server(id).persistent.log));
         if (!step.commands.empty())
-            addSentences(step.text, {!telling_.isSound ? kLacks
-                                     : missedElection  ? kHasMissedElection
-                                                       : kHasMissed,
-                                     {nameOf(id),
-                                      commandNamesBeside(step.commands,
-                                                         inPlacesOf(step.commands, cluster_.server(id).persistent.log)),
-                                      missedElection ? nameOf(leader) : ""}});
+            addSentences(step.text,
+                         {!telling_.isSound ? kLacks
+                          : missedElection  ? kHasMissedElection
+                                            : kHasMissed,
+                          {nameOf(id), commandNamesBeside(step.commands, own), missedElection ? nameOf(leader) : ""}});
         else if (telling_.isSound && action_.is<action::Restart>() &&
                  cluster_.server(id).persistent.log.lastIndex() > cluster_.server(id).persistent.log.baseIndex())
             addSentences(step.text, kKeptOnDisk);
@@ -369,6 +370,8 @@ private:
         else if (const Host* host = cluster_.findHost(target);
                  host && host->server.state().persistent.log.lastIndex() < telling_.state().persistent.log.lastIndex())
             addSentences(text, {kCatchesUpFirst, {nameOf(target)}});
+        if (const Host* host = cluster_.findHost(target); host && host->stopped)
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "But %1 is down."), {nameOf(target)}});
         return say(std::move(text), {telling_.host->id(), target});
     }
 

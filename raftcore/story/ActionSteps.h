@@ -19,6 +19,8 @@ inline constexpr const char* kKeepsTerm = QT_TRANSLATE_NOOP("text", "Its disk ha
 inline constexpr const char* kKeptOnDisk =
     QT_TRANSLATE_NOOP("text", "Its disk has kept term, vote and log, but not its commit index.");
 
+inline constexpr const char* kHeartbeatsStop =
+    QT_TRANSLATE_NOOP("text", "Only now do the heartbeats stop, so that the others can elect a leader.");
 inline constexpr const char* kTimerBeginsAgain =
     QT_TRANSLATE_NOOP("text", "Its election timer begins again, and nobody leads.");
 

@@ -5,6 +5,7 @@
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/CommitReasons.h"
 #include "raftcore/story/LogValues.h"
+#include "raftcore/story/Retries.h"
 
 #include <algorithm>
 
@@ -305,7 +306,8 @@ void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, 
         addSentences(text,
                      uncountedText(open.awaited.intersection(cluster.server(id).configuration.learners), cluster));
     } else if (open.sameAs = isByHand ? duplicateOf(telling, command) : 0; open.sameAs != 0) {
-        addSentences(text, {kAppendsDuplicate, {telling.name(), number(open.sameAs)}});
+        addSentences(text, isRetry(cluster, words) ? arrivalOfRetry(telling)
+                                                   : Text(kAppendsDuplicate, {telling.name(), number(open.sameAs)}));
     }
     telling.tell(isStuck ? StoryKind::stuck : StoryKind::command, std::move(text), {id}, {command});
 }
@@ -414,6 +416,18 @@ void Commands::tellLack(const Telling& telling) const {
                   {commandNames(held)}});
 }
 
+/// Tells these commits if they are only those of a retry and, perhaps, of its first try at index `first`.
+static bool tellRetryCommitted(const Telling& telling, const std::vector<IndexedEntry>& commands, Index first) {
+    const bool isWithFirst = commands.size() == 2 && commands.front().index == first;
+    const Log& log = telling.cluster.committed();
+    if (!telling.isSound || (commands.size() > 1 && !isWithFirst) || !log.has(first) ||
+        !isRetry(telling.cluster, *commands.back().entry.command()))
+        return false;
+    telling.tell(StoryKind::committed, commitOfRetry(log, commands.back(), first, isWithFirst),
+                 serversWith(telling.host ? telling.host->id() : 0), commands);
+    return true;
+}
+
 void Commands::commit(const Telling& telling) {
     const Log& log = telling.cluster.committed();
     committed_ = log.lastIndex();
@@ -422,6 +436,7 @@ void Commands::commit(const Telling& telling) {
     std::vector<Key> replaced;
     bool hasOldEntries = false;
     Time since = kNever;
+    Index sameAs = 0;
     for (auto each = open_.begin(); each != open_.end() && each->first.first <= committed_;) {
         const auto& [key, open] = *each;
         // What every server has already compacted was in all their logs.
@@ -437,24 +452,16 @@ void Commands::commit(const Telling& telling) {
             unanswered.push_back(done.back());
         hasOldEntries = hasOldEntries || (!open.isCounted && key.second < log.lastTerm());
         since = open.since;
+        sameAs = open.sameAs;
         if (constexpr std::size_t kMostDone = 16;
             !open.isCounted && done_.emplace(key, open).second && done_.size() > kMostDone)
             done_.erase(done_.begin());
         each = open_.erase(each);
     }
-    const auto isUnanswered = [this, &log](Index index) {
-        const auto first = log.has(index) ? done_.find({index, log.termAt(index)}) : done_.end();
-        return first != done_.end() && first->second.isUnanswered && !isFailedSwap(log, index);
-    };
-    const auto last = done.empty() ? done_.end() : done_.find({done.back().index, done.back().entry.term});
-    const bool isFailedRetry = telling.isSound && last != done_.end() && isUnanswered(last->second.sameAs) &&
-                               log.has(last->first.first) && isFailedSwap(log, last->first.first);
-    if (!done.empty())
+    const bool hasToldRetry = !done.empty() && tellRetryCommitted(telling, done, sameAs);
+    if (!done.empty() && !hasToldRetry)
         tellCommitted(telling, std::move(done), hasOldEntries, since);
-    if (isFailedRetry)
-        addSentences(telling.steps.back().text,
-                     QT_TRANSLATE_NOOP("text", "So the client is told “failed”, although its first try has worked."));
-    else if (!unanswered.empty())
+    if (!unanswered.empty() && !hasToldRetry)
         addSentences(telling.steps.back().text,
                      counted(unanswered.size(), kUnansweredIsKept, kUnansweredAreKept, {commandNames(unanswered)}));
     if (!replaced.empty())
@@ -481,11 +488,10 @@ static Text resultsOfSwaps(const Log& committed, const std::vector<IndexedEntry>
         const std::vector<std::string> words{commandNames({named}, Place::atBeginning),
                                              shortened(printable(command.key), 24), value ? valueName(*value) : "",
                                              valueName(command.value), valueName(command.expected.text())};
-        addSentences(text,
-                     {!value                              ? kSwapFindsNothing
-                      : *value == command.expected.text() ? QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.")
-                                                          : kSwapFindsOther,
-                      words});
+        addSentences(text, {!value                              ? kSwapFindsNothing
+                            : *value == command.expected.text() ? kSwapSucceeds
+                                                                : kSwapFindsOther,
+                            words});
     }
     return text;
 }

@@ -7,6 +7,8 @@
 
 namespace raft::story {
 
+inline constexpr const char* kSwapSucceeds = QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.");
+
 /// Says whether the commit of this event has waited for a slow disk. Empty if no disk is slow.
 Text roleOfSlowDisks(const Telling& telling, const IndexedEntry& command);
 /// The same for a slow link of the leader.

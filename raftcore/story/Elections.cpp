@@ -4,6 +4,7 @@
 #include "raftcore/check/StepRules.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/Followers.h"
 
 #include <algorithm>
 
@@ -444,6 +445,24 @@ Text victoryText(const Cluster& cluster, ServerId leader, const ServerSet& voter
     return counted(voters.size(), kWinsWithVote, kWinsWithVotes, arguments);
 }
 
+/// Says why none of the voters could have won instead. Empty unless the winner is the only one of several running
+/// servers that has all committed commands.
+static Text onlyHolderText(const Telling& telling, const ServerSet& voters) {
+    std::vector<IndexedEntry> lacked;
+    for (const Host& host : telling.cluster.hosts()) {
+        if (host.id() == telling.host->id() || !host.isActive())
+            continue;
+        const std::vector<IndexedEntry> missed = missedBy(telling.cluster, host);
+        if (missed.empty())
+            return {};
+        lacked = {missed.back()};
+    }
+    if (!telling.isSound || voters.size() < 2 || lacked.empty())
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "No other running server has the committed %1, so none of them could win."),
+            {commandNames(lacked)}};
+}
+
 void Elections::win(const Telling& telling, const Seen& before) {
     const ServerState& state = telling.state();
     const Term term = state.persistent.currentTerm;
@@ -466,6 +485,7 @@ void Elections::win(const Telling& telling, const Seen& before) {
                     QT_TRANSLATE_NOOP("text", "%1 has a newer log and refuses its vote, but a majority is enough."),
                     QT_TRANSLATE_NOOP("text", "%1 have newer logs and refuse their votes, but a majority is enough."),
                     {serverNames(before.ahead, telling.cluster)}));
+    addSentences(text, onlyHolderText(telling, voters));
     const auto hasVotedAndCrashed = [&voters](const Host& host) { return host.stopped && voters.contains(host.id()); };
     if (std::any_of(telling.cluster.hosts().begin(), telling.cluster.hosts().end(), hasVotedAndCrashed))
         addSentences(text, kAbsentVoteCounts);

@@ -3,6 +3,7 @@
 
 #include "raftcore/explain/Reach.h"
 #include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/Retries.h"
 
 namespace raft::story {
 
@@ -399,7 +400,9 @@ void Followers::checkCaughtUp(const Telling& telling) {
                   ? QT_TRANSLATE_NOOP("text", "%1 has caught up, from a snapshot and the entries after it.")
               : got.empty() ? QT_TRANSLATE_NOOP("text", "%1 has caught up.")
                             : kHasCaughtUp,
-              {telling.name(), commandNamesBeside(got, repair.deleted)});
+              {telling.name(),
+               commandNamesBeside(got, repair.deleted.empty() ? earlierTriesOf(got, telling.state().persistent.log)
+                                                              : repair.deleted)});
     // The snapshot was sent while the server was away, so no step has told why.
     if (repair.hasSnapshot && !repair.getsSnapshot)
         addSentences(text,

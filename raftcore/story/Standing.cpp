@@ -2,6 +2,7 @@
 #include "raftcore/story/Standing.h"
 
 #include "raftcore/explain/Reach.h"
+#include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/Names.h"
 
 #include <algorithm>
@@ -157,6 +158,16 @@ static Text silenceText(const Cluster& cluster, ServerId leader) {
     return QT_TRANSLATE_NOOP("text", "The others will hear nothing from their leader.");
 }
 
+/// Whether all running servers follow a stopped one whose messages would still reach them, and who could not hear them.
+static bool followDeafLeader(const Cluster& cluster) {
+    return std::ranges::all_of(cluster.hosts(), [&cluster](const Host& host) {
+        const Host* leader = cluster.findHost(host.server.state().leader);
+        return host.stopped || (leader && leader->stopped &&
+                                explaining::passes(cluster, MessageKind::appendEntries, leader->id(), host.id()) &&
+                                !explaining::passes(cluster, MessageKind::appendEntriesReply, host.id(), leader->id()));
+    });
+}
+
 Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     const ServerId leader = cluster.leader();
     if (now == Prospect::leaderLacksMajority)
@@ -165,6 +176,8 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
         return explaining::noElectionText(cluster);
     if (now == Prospect::electionPossible && before == Prospect::electionImpossible)
         return kCanElectAgain;
+    if (now == Prospect::electionPossible && before == Prospect::leaderLacksMajority && followDeafLeader(cluster))
+        return kHeartbeatsStop;
     if (now == Prospect::electionPossible)
         return leader == 0 ? kNobodyLeads : silenceText(cluster, leader);
     // A higher term within reach or under way is about to end its rule.

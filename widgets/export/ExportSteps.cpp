@@ -104,11 +104,12 @@ Story proposalOf(const Story& story, std::size_t most, const std::set<raft::Even
 }
 
 /// A scene of more than five actions gets two more, if its logs leave room for them on a page. Configurations need wide
-/// cells and high rows, so with many servers only four of their panels fit.
+/// cells and high rows, and so do long commands beside values. With many servers, only four of such panels fit.
 std::size_t mostPanelsOf(ExportSource& source, raft::BranchId branch) {
     const raft::Cluster end = source.timeline().history(branch).stateAfter(exportedPartOf(source, branch).second);
     const auto hasLongChange = [](const raft::Host& host) { return host.server.state().configurationIndex > 3; };
-    if (end.hosts().size() >= 5 && std::ranges::any_of(end.hosts(), hasLongChange))
+    const bool hasLongValues = source.isAboutValues() && widthOfLogs(end) > 2 * kMostPanels;
+    if (end.hosts().size() >= 5 && (hasLongValues || std::ranges::any_of(end.hosts(), hasLongChange)))
         return kMostPanels - 2;
     const bool isShort = widthOfLogs(end) <= (end.hosts().size() <= 3 ? 4U : 2U);
     return kMostPanels + (sizeOfScene(source, branch) > 1 && isShort ? 2 : 0);

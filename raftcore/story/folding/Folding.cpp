@@ -5,6 +5,7 @@
 #include "raftcore/story/Followers.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Retries.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/FoldedChanges.h"
@@ -512,7 +513,7 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     if (!steps.back().commands.empty() && steps.back().commands.back().index > end.committed().lastIndex())
         return {};
     // After a command that has run twice, it would reassure about the wrong thing.
-    if (std::ranges::any_of(steps, [](const StoryStep& each) { return says(each.text, kAppendsDuplicate); }))
+    if (std::ranges::any_of(steps, [](const StoryStep& each) { return says(each.text, kIsRetry); }))
         return {};
     const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
     // Nobody doubts that after a handover.
@@ -557,6 +558,9 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
     Text standing = standingOf(end);
     if (standing.empty() || end.eventCount() == 0 || std::any_of(steps.begin(), steps.end(), isViolation) ||
         (!steps.empty() && steps.back().event + 1 >= end.eventCount()))
+        return;
+    // That all is well would be the wrong moral.
+    if (!steps.empty() && says(steps.back().text, kRetryMisleads))
         return;
     if (const Text first = firstSentenceOf(standing);
         !steps.empty() && std::count(steps.back().text.next.begin(), steps.back().text.next.end(), first) > 0)

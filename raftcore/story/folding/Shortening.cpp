@@ -3,6 +3,7 @@
 
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Retries.h"
 #include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/FoldedChanges.h"
 #include "raftcore/story/folding/StepRuns.h"
@@ -63,7 +64,8 @@ static int importanceOf(const StoryStep& step) {
         step.text.source == kTakesOverLate || step.text.source == kChangeIsStuck ||
         says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);
-    if (says(step.text, kAbsentVoteCounts) || says(step.text, kTermIsTaken) || tellsOvertakenMessage(step.text))
+    if (tellsOutcomeOfRetry(step.text) || says(step.text, kAbsentVoteCounts) || says(step.text, kTermIsTaken) ||
+        tellsOvertakenMessage(step.text))
         return importanceOf(Kind::mistake);
     // In the text of a later picture, it would seem to be about the change that goes on there.
     if (std::ranges::any_of(step.text.next, isChangeRefusal))

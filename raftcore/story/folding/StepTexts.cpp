@@ -2,8 +2,10 @@
 #include "raftcore/story/folding/StepTexts.h"
 
 #include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/CommitReasons.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Retries.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/FoldedChanges.h"
@@ -56,7 +58,7 @@ bool leavesNoTrace(const StoryStep& step) {
 Keeping keepingOf(const StoryStep& step) {
     // Without its failure, a change would seem to have been made.
     if (step.isAction() || step.text.source == kSent || tellsSendingAndCommit(step) ||
-        step.text.source == kChangeIsStuck)
+        step.text.source == kChangeIsStuck || tellsOutcomeOfRetry(step.text))
         return Keeping::longest;
     if (step.text.source == kLosesQuorum)
         return Keeping::usually;
@@ -234,7 +236,7 @@ static Text shortVictoryOf(const StoryStep& step) {
 /// Whether the first sentence of a step would miss its point.
 static bool needsItsAsides(const StoryStep& step) {
     return step.kind == Kind::lost || says(step.text, kCountsAtOnce) || says(step.text, kAppendsDuplicate) ||
-           says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) ||
+           tellsOutcomeOfRetry(step.text) || says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) ||
            step.text.source == kAsksThroughLog || step.text.source == kLosesQuorum ||
            says(step.text, kHeartbeatsGoOn) || says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) ||
            says(step.text, kTermIsTaken) || says(step.text, kSwapFindsNothing) || says(step.text, kSwapFindsOther) ||
@@ -255,6 +257,10 @@ Text shortestTextOf(const StoryStep& step) {
         std::ranges::remove_copy_if(step.text.next, std::back_inserter(text.next), namesOldLeaders);
         return text;
     }
+    if (says(step.text, kIsRetry)) {
+        addSentences(text, kIsRetry);
+        return text;
+    }
     if (needsItsAsides(step))
         return briefTextOf(step);
     if (step.kind == Kind::stepsDown && text.source == kHearsOfTerm)
@@ -266,6 +272,9 @@ Text shortestTextOf(const StoryStep& step) {
         return commitOf(step);
     if (step.kind == Kind::committed && text.source == kSent)
         return step.text.next.front();
+    // A later command can fail because of it.
+    if (step.kind == Kind::committed && !step.text.next.empty() && step.text.next.back().source == kSwapSucceeds)
+        addSentences(text, step.text.next.back());
     if (step.kind == Kind::committed || text.source == kHeldUnheard || text.source == kRivalGivesUp ||
         text.source == kTakesOver || text.source == kTakesOverLate || text.source == kTransferTimesOut ||
         tellsVotesForStopped(text) || tellsOvertakenMessage(text))
@@ -297,11 +306,12 @@ Text shortestTextOf(const StoryStep& step) {
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
     for (const Text& each : step.text.next) {
         if (tellsUncounted(each) || (text.source == kSplitsInHalves && tellsMajorityKept(each)) ||
-            each.source == kBackInTime || each.source == kBackTooLate || each.source == kIsStillCutOff ||
-            each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort ||
-            each.source == kHasNoAnswer || each.source == kHeldUnknown || each.source == kCatchesUpFirst ||
-            each.source == kKeepsHigherTerm || each.source == kOneRejoins || each.source == kSeveralRejoin ||
-            each.source == kIsOnlyLearner || each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware)
+            each.source == kHeartbeatsStop || each.source == kBackInTime || each.source == kBackTooLate ||
+            each.source == kIsStillCutOff || each.source == kFirstLearner || each.source == kFirstLearners ||
+            each.source == kBeginsJointInShort || each.source == kHasNoAnswer || each.source == kHeldUnknown ||
+            each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm || each.source == kOneRejoins ||
+            each.source == kSeveralRejoin || each.source == kIsOnlyLearner || each.source == kAreOnlyLearners ||
+            each.source == kIsLearnerUnaware)
             addSentences(text, each);
     }
     return text;

@@ -5,6 +5,7 @@
 #include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Retries.h"
 #include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/Folding.h"
 #include "raftcore/story/folding/StepTexts.h"
@@ -219,7 +220,7 @@ static std::string troubleOfClients(const std::vector<StoryStep>& steps) {
         return asWords(QT_TRANSLATE_NOOP("text", "a stale read"));
     if (std::ranges::any_of(steps, losesWrite))
         return asWords(QT_TRANSLATE_NOOP("text", "a lost write"));
-    if (tells(steps, story::kAppendsDuplicate) && std::ranges::any_of(steps, leavesWriteOpen))
+    if (tells(steps, story::kIsRetry))
         return asWords(QT_TRANSLATE_NOOP("text", "a retry that runs twice"));
     if ((tells(steps, story::kUnansweredIsKept) || tells(steps, story::kUnansweredAreKept)) &&
         std::ranges::any_of(steps, leavesWriteOpen))

@@ -180,7 +180,7 @@ TEST_F(StepsOfExports, ASlowDiskIsNamedWhenACommitWaitsForIt) {
 
     EXPECT_TRUE(stepWith("x=1 to S3, and it is committed").text.ends_with("without waiting for S1."))
         << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(stepWith("x=2 to S3, and it is committed").text.ends_with("needed the slow disk of S1."));
+    EXPECT_TRUE(stepWith("x=2 is committed").text.ends_with("needed the slow disk of S1."));
 }
 
 TEST_F(StepsOfExports, APausedLeaderStepsDownAndCatchesUp) {

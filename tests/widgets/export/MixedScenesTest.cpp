@@ -92,10 +92,44 @@ TEST_F(MixedScenes, ACommandThatIsSentTwiceIsToldApartFromTheFirst) {
     act(write(346, "likes=41") + ", " + write(451, "cas likes 41 42") +
             R"(, {"at": 460, "do": "stop", "server": 3}, )" + write(643, "cas likes 41 42"),
         80);
-    EXPECT_TRUE(has(texts(), "treats it as a new command, although it repeats entry 2."));
-    EXPECT_TRUE(has(texts(), "is committed twice. Entry 2 succeeds, so likes is now 42. Entry 3 fails"))
-        << raft::listOf(texts(), "\n");
+    expectEverywhere("That is a retry: the first try has had no answer.");
+    expectEverywhere("Both tries are committed. The first try has set likes to 42, so the retry fails.");
+    EXPECT_TRUE(texts().back().ends_with("The client is told “failed”, although its command has worked."));
     EXPECT_FALSE(has(texts(), "from an earlier term")) << "its commit comes next";
+}
+
+TEST_F(MixedScenes, ACommandThatWasAnsweredIsNoRetry) {
+    act(write(346, "likes=41") + ", " + write(451, "cas likes 41 42") + ", " + write(643, "cas likes 41 42"), 80);
+    EXPECT_TRUE(has(texts(), "treats it as a new command, although it repeats entry 2."));
+    EXPECT_FALSE(has(texts(), "retry"));
+}
+
+TEST_F(MixedScenes, ARetryAfterAPauseIsToldApartFromItsFirstTry) {
+    act(write(346, "x=1") + R"(, {"at": 350, "do": "pause", "server": 3}, )" + write(800, "x=1") +
+            R"(, {"at": 900, "do": "resume", "server": 3})",
+        110);
+    expectEverywhere("So the command is executed twice.");
+    EXPECT_TRUE(has(texts(), "has missed x=1 of term 2.")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "Nothing that was committed is lost"));
+}
+
+TEST_F(MixedScenes, TheOnlyServerOfBothMajoritiesIsSaidToBeTheOnlyOneThatCanWin) {
+    act(R"({"at": 300, "do": "stop", "server": 4}, {"do": "stop", "server": 5}, )" + write(400, "x=1") +
+            R"(, {"at": 500, "do": "stop", "server": 3}, {"do": "stop", "server": 2},
+               {"at": 520, "do": "restart", "server": 4}, {"do": "restart", "server": 5})",
+        120, 5);
+    expectEverywhere("No other running server has the committed x=1, so none of them could win.");
+}
+
+TEST_F(MixedScenes, TheCrashOfADeafLeaderIsSaidToFreeTheOthers) {
+    act(R"({"at": 340, "do": "block", "to": 3}, {"at": 600, "do": "stop", "server": 3})", 70);
+    expectEverywhere("Only now do the heartbeats stop, so that the others can elect a leader.");
+}
+
+TEST_F(MixedScenes, AHandoverSaysThatItsTargetIsDown) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"at": 340, "do": "transfer", "to": 1})", 50, 3,
+        R"({"leadershipTransfer": true})");
+    expectEverywhere("But S1 is down.");
 }
 
 TEST_F(MixedScenes, ACommitThatNeedsAStoppedServersCopySaysSo) {

@@ -288,6 +288,8 @@ void drawSnapshot(Sketch& sketch, const Rect& place, const EntryFact& last, Cell
     if (last.term > 0 &&
         cellWidth(last.term, label, front.height, fonts, sketch.measure()) <= front.width + kCellPadding / 2)
         writeCell(sketch, front, last.term, label, fonts, colors.ink);
+    else if (last.index == 1)
+        sketch.centeredText(front.center(), elided(sketch.measure(), word, font, front.width), font, colors.ink);
     else
         sketch.centeredText(front.center(), rangeLabel(last.index, front.width - 2, font, sketch.measure()), font,
                             colors.ink);

@@ -40,8 +40,9 @@ double arrowHeadOf(const StageLayout& layout) {
                        : std::clamp(0.24 * layout.sizes.glyph, 4.0, 6.5 * layout.sizes.texts.unit);
 }
 
-/// Straight from ring to ring, or through the inside if another server is in the way.
-ArrowLine lineInRing(const Seat& from, const Seat& to, bool hasOpposite, const StageLayout& layout) {
+/// Straight from ring to ring, or through the inside if another server is in the way. `aside` moves it off the link,
+/// in sizes of its head.
+ArrowLine lineInRing(const Seat& from, const Seat& to, double aside, const StageLayout& layout) {
     const auto edgeTowards = [&layout](const Seat& seat, Point other) {
         return seat.center + unit(other - seat.center) * (layout.edgeOf(seat) + 2);
     };
@@ -55,7 +56,7 @@ ArrowLine lineInRing(const Seat& from, const Seat& to, bool hasOpposite, const S
         line = {edgeTowards(from, inner.from), inner.from, inner.to, edgeTowards(to, inner.to)};
     }
     for (Point& each : line)
-        each = each + turned(unit(to.center - from.center)) * (hasOpposite ? 1.2 * arrowHeadOf(layout) : 0);
+        each = each + turned(unit(to.center - from.center)) * (aside * arrowHeadOf(layout));
     return line;
 }
 
@@ -69,7 +70,15 @@ ArrowLine lineOfArrow(const MessageFact& message, const StageFacts& facts, const
     const bool hasOpposite = std::any_of(facts.messages.begin(), facts.messages.end(), [&](const MessageFact& each) {
         return each.from == message.to && each.to == message.from;
     });
-    return lineInRing(*layout.find(message.from), *layout.find(message.to), hasOpposite, layout);
+    // The sign of a cut in the other direction would seem to stop it.
+    MessageFact back = message;
+    std::swap(back.from, back.to);
+    const bool passesSign = !message.isLost && isWayBroken(back, facts) && !isWayBroken(message, facts);
+    return lineInRing(*layout.find(message.from), *layout.find(message.to),
+                      passesSign    ? 2.6
+                      : hasOpposite ? 1.2
+                                    : 0,
+                      layout);
 }
 
 /// How far a lost message gets: not beyond a partition, which lies where the nearest server is on another side.

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/story/Retries.h"
+
+#include "raftcore/story/LogValues.h"
+
+namespace raft::story {
+
+/// How many requests or entries back a first try is looked for.
+static constexpr std::size_t kFarthestTry = 8;
+static constexpr const char* kRetryRunsTwice = QT_TRANSLATE_NOOP("text", "So the command is executed twice.");
+
+bool isRetry(const Cluster& cluster, const Command& command) {
+    const auto& requests = cluster.requests();
+    if (!cluster.clients().empty() || command.session != 0)
+        return false;
+    for (std::size_t back = 1; back <= std::min(requests.size(), kFarthestTry); ++back) {
+        const Request& each = requests[requests.size() - back];
+        const bool isUnanswered = each.status == RequestStatus::unknown ||
+                                  (each.status == RequestStatus::waiting && each.server != cluster.leader());
+        if (isUnanswered && each.command->text() == command.text())
+            return true;
+    }
+    return false;
+}
+
+Text arrivalOfRetry(const Telling& telling) {
+    Text text(kIsRetry);
+    addSentences(text, {QT_TRANSLATE_NOOP("text", "Without a client session, %1 takes it for a new command."),
+                        {telling.name()}});
+    return text;
+}
+
+Text commitOfRetry(const Log& committed, const IndexedEntry& retry, Index first, bool isWithFirst) {
+    const Command& command = *retry.entry.command();
+    Text text(isWithFirst ? QT_TRANSLATE_NOOP("text", "Both tries are committed.")
+                          : QT_TRANSLATE_NOOP("text", "The retry is committed, too."));
+    const bool misleads = committed.has(first) && committed.has(retry.index) && !isFailedSwap(committed, first) &&
+                          isFailedSwap(committed, retry.index);
+    if (!misleads) {
+        addSentences(text, kRetryRunsTwice);
+        return text;
+    }
+    addSentences(text, {QT_TRANSLATE_NOOP("text", "The first try has set %1 to %2, so the retry fails."),
+                        {shortened(printable(command.key), 24), valueName(command.value)}});
+    addSentences(text, kRetryMisleads);
+    return text;
+}
+
+bool tellsOutcomeOfRetry(const Text& text) { return says(text, kRetryRunsTwice) || says(text, kRetryMisleads); }
+
+std::vector<IndexedEntry> earlierTriesOf(const std::vector<IndexedEntry>& commands, const Log& log) {
+    std::vector<IndexedEntry> tries;
+    const Index first = commands.empty() ? 0 : std::min(commands.front().index, log.lastIndex() + 1);
+    for (Index back = 1; back <= kFarthestTry && back < first && log.has(first - back); ++back) {
+        const Entry& entry = log.at(first - back);
+        const auto isSame = [&entry](const IndexedEntry& each) {
+            return each.entry.command()->text() == entry.command()->text();
+        };
+        if (entry.command() && entry.command()->isNamed() && std::ranges::any_of(commands, isSame))
+            tries.push_back({first - back, entry});
+    }
+    return tries;
+}
+
+} // namespace raft::story

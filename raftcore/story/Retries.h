@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/story/Telling.h"
+
+// A client that has had no answer sends its command again. Without a session, both tries are executed (§8).
+
+namespace raft::story {
+
+inline constexpr const char* kIsRetry = QT_TRANSLATE_NOOP("text", "That is a retry: the first try has had no answer.");
+inline constexpr const char* kRetryMisleads =
+    QT_TRANSLATE_NOOP("text", "The client is told “failed”, although its command has worked.");
+
+/// Whether this command was given by hand before, to a server that has not answered and no longer leads.
+bool isRetry(const Cluster& cluster, const Command& command);
+/// What follows the sentence that a leader gets a retry.
+Text arrivalOfRetry(const Telling& telling);
+/// Tells that a retry is committed, and what it does. `first` is the index of the first try, and `isWithFirst` says
+/// that it is committed in the same event.
+Text commitOfRetry(const Log& committed, const IndexedEntry& retry, Index first, bool isWithFirst);
+/// Whether a text is one of those.
+bool tellsOutcomeOfRetry(const Text& text);
+
+/// The commands of a log that have the same words as one of these, but stand before it.
+std::vector<IndexedEntry> earlierTriesOf(const std::vector<IndexedEntry>& commands, const Log& log);
+
+} // namespace raft::story
