@@ -29104,10 +29104,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Client liest von %1, dass %2 keinen Wert hat.</translation>
     </message>
     <message>
-        <source>That is out of date: %1 was already %2 when it asked.</source>
-        <translation>Das ist veraltet: %1 war schon %2, als er fragte.</translation>
-    </message>
-    <message>
         <source>That is out of date.</source>
         <translation>Das ist veraltet.</translation>
     </message>
@@ -32311,10 +32307,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Konkurrierende Clients senden %2 an %1.</translation>
     </message>
     <message>
-        <source>cas failed</source>
-        <translation>erfolglos</translation>
-    </message>
-    <message>
         <source>answer: failed</source>
         <translation>Antwort: gescheitert</translation>
     </message>
@@ -32646,6 +32638,94 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The leader had discarded entries that %1 lacked.</source>
         <translation>Der Leader hatte Einträge verworfen, die %1 fehlten.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs so fast that its election timer can run out between two heartbeats.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>But %1 is down.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only now do the heartbeats stop, so that the others can elect a leader.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is out of date: %1 was already %2 when the client asked.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The slow disk of %1 had not finished writing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has got %2, but may confirm that only once its slow disk has stored it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 have got %2, but may confirm that only once their slow disks have stored it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>So the commit has to wait.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No other running server has the committed %1, so none of them could win.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Now %1 cannot commit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a retry that runs twice</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>So the command is executed twice.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without a client session, %1 takes it for a new command.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both tries are committed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The retry is committed, too.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The first try has set %1 to %2, so the retry fails.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is a retry: the first try has had no answer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The client is told “failed”, although its command has worked.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not on disk yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>compare failed: no effect</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>slow or lossy link</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>delayed message</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 </TS>

@@ -29072,10 +29072,6 @@ Click to go to the event that wrote it.</source>
         <translation>客户端从 %1 读到 %2 没有值。</translation>
     </message>
     <message>
-        <source>That is out of date: %1 was already %2 when it asked.</source>
-        <translation>这个结果已过时：它查询时 %1 已经是 %2。</translation>
-    </message>
-    <message>
         <source>That is out of date.</source>
         <translation>这个结果已过时。</translation>
     </message>
@@ -32279,10 +32275,6 @@ Click to go to the event that wrote it.</source>
         <translation>相互竞争的客户端向 %1 发送 %2。</translation>
     </message>
     <message>
-        <source>cas failed</source>
-        <translation>cas 失败</translation>
-    </message>
-    <message>
         <source>answer: failed</source>
         <translation>答复：失败</translation>
     </message>
@@ -32614,6 +32606,94 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The leader had discarded entries that %1 lacked.</source>
         <translation>领导者此前已丢弃了 %1 缺少的一些条目。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 runs so fast that its election timer can run out between two heartbeats.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>But %1 is down.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only now do the heartbeats stop, so that the others can elect a leader.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is out of date: %1 was already %2 when the client asked.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The slow disk of %1 had not finished writing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has got %2, but may confirm that only once its slow disk has stored it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 have got %2, but may confirm that only once their slow disks have stored it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>So the commit has to wait.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No other running server has the committed %1, so none of them could win.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Now %1 cannot commit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a retry that runs twice</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>So the command is executed twice.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without a client session, %1 takes it for a new command.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both tries are committed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The retry is committed, too.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The first try has set %1 to %2, so the retry fails.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is a retry: the first try has had no answer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The client is told “failed”, although its command has worked.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not on disk yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>compare failed: no effect</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>slow or lossy link</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>delayed message</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 </TS>

@@ -19,8 +19,11 @@ inline constexpr const char* kKeepsTerm = QT_TRANSLATE_NOOP("text", "Its disk ha
 inline constexpr const char* kKeptOnDisk =
     QT_TRANSLATE_NOOP("text", "Its disk has kept term, vote and log, but not its commit index.");
 
-inline constexpr const char* kHeartbeatsStop =
-    QT_TRANSLATE_NOOP("text", "Only now do the heartbeats stop, so that the others can elect a leader.");
+inline constexpr const char* kHeartbeatsStop = QT_TRANSLATE_NOOP("text", "Only now can the others elect a leader.");
+inline constexpr const char* kOthersCannotElect =
+    QT_TRANSLATE_NOOP("text", "The others are too few to elect a leader.");
+inline constexpr const char* kTooFewBeforeChange =
+    QT_TRANSLATE_NOOP("text", "Without the change of members, %1 of %2 would be too few.");
 inline constexpr const char* kTimerBeginsAgain =
     QT_TRANSLATE_NOOP("text", "Its election timer begins again, and nobody leads.");
 

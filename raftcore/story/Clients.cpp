@@ -172,6 +172,15 @@ static Text readThroughLogText(const Cluster& cluster, bool isStale) {
     return text;
 }
 
+/// Whether the request before this one was a local read at the same server, which has had another answer.
+static bool repeatsLocalRead(const Cluster& cluster, const Request& request) {
+    if (request.id < 2)
+        return false;
+    const Request& earlier = cluster.requestAt(request.id - 1);
+    return earlier.read == ReadMode::local && earlier.server == request.server && earlier.result != request.result &&
+           earlier.command->key == request.command->key;
+}
+
 void Clients::endRead(const Telling& telling, const Request& request, const Latest& latest) {
     const std::string server = telling.cluster.nameOf(request.server);
     const std::string key = shortened(printable(request.command->key), 24);
@@ -207,6 +216,8 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
                            "text",
                            "This is a local read, and %1 holds the entry, but does not know that it is committed."),
                  {server}});
+        else if (telling.reason(Reason::readLocally) && !isStale && repeatsLocalRead(telling.cluster, request))
+            addSentences(text, QT_TRANSLATE_NOOP("text", "This local read is up to date."));
         else if (telling.reason(Reason::readLocally))
             addSentences(text, {QT_TRANSLATE_NOOP("text", "This is a local read: %1 does not check with the others."),
                                 {server}});

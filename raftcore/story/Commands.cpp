@@ -157,7 +157,7 @@ static Text doomedText(const Telling& telling) {
     if (ahead.size() < 2)
         return {QT_TRANSLATE_NOOP("text", "%1 can never commit that: another entry is committed in its place."),
                 {telling.name()}};
-    return {QT_TRANSLATE_NOOP("text", "%1 can never commit that: %2 refuse entries from its old term %3."),
+    return {QT_TRANSLATE_NOOP("text", "%1 can never commit that: its term %3 is over, and %2 know it."),
             {telling.name(), serverNames(ahead, telling.cluster), number(leader.persistent.currentTerm)}};
 }
 

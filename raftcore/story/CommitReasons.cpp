@@ -39,6 +39,9 @@ Text roleOfSlowLinks(const Telling& telling) {
     }
     if (slow.empty())
         return {};
+    if (slow.size() > 1 && !telling.state().configuration.isMajority(cluster.servers().without(slow)))
+        return {QT_TRANSLATE_NOOP("text", "The links to %1 are slow, and there is no majority without them."),
+                {serverNames(slow, telling.cluster)}};
     if (slow.contains(telling.sender()))
         return {QT_TRANSLATE_NOOP("text", "The majority had to wait for %1, whose link is slow."),
                 {telling.cluster.nameOf(telling.sender())}};

@@ -86,8 +86,7 @@ bool startsTimers(const action::SetTiming& change) {
 
 Text timingText(const action::SetTiming& change, const Cluster& cluster) {
     if (change.latency && change.from != 0 && change.to != 0)
-        return {QT_TRANSLATE_NOOP("text", "Messages from %2 to %3 now take %1 ms."),
-                {millisecondsOf(*change.latency), cluster.nameOf(change.from), cluster.nameOf(change.to)}};
+        return {kLinkTakes, {millisecondsOf(*change.latency), cluster.nameOf(change.from), cluster.nameOf(change.to)}};
     Text text;
     if (change.latency && change.from == 0 && change.to == 0)
         addSentences(text, {QT_TRANSLATE_NOOP("text", "Messages now take %1 ms."), {millisecondsOf(*change.latency)}});

@@ -8,6 +8,8 @@
 
 namespace raft::story {
 
+inline constexpr const char* kLinkTakes = QT_TRANSLATE_NOOP("text", "Messages from %2 to %3 now take %1 ms.");
+
 /// Whether a change does nothing but let manual timers run.
 bool startsTimers(const action::SetTiming& change);
 /// `cluster` has the change already. Empty if there are no words for it.

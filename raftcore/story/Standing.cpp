@@ -168,10 +168,37 @@ static bool followDeafLeader(const Cluster& cluster) {
     });
 }
 
+/// Whether half of the voters run out of a leader's reach, and are no majority either.
+static bool isOtherHalfStuck(const Cluster& cluster, ServerId leader) {
+    const ServerSet& voters = cluster.server(leader).configuration.voters;
+    const auto isApart = [&](const Host& host) {
+        return host.isActive() && voters.contains(host.id()) && cluster.network().isCut(leader, host.id());
+    };
+    const auto apart = static_cast<std::size_t>(std::ranges::count_if(cluster.hosts(), isApart));
+    return apart > 1 && 2 * apart == voters.size() && !explaining::mayElect(cluster);
+}
+
+/// Empty unless the leader has its majority only because voters that are down have been removed.
+static Text gainOfShrinkingText(const Cluster& cluster, ServerId leader, const ServerSet& reached) {
+    const Configuration& first = *cluster.findHost(leader)->initial;
+    const ServerSet& voters = cluster.server(leader).configuration.voters;
+    const auto isBack = [&](const Host& host) {
+        return host.isActive() && first.voters.contains(host.id()) && !voters.contains(host.id());
+    };
+    if (!voters.without(first.voters).empty() || first.isMajority(reached) ||
+        std::ranges::any_of(cluster.hosts(), isBack))
+        return {};
+    return {kTooFewBeforeChange, {number(reached.intersection(voters).size()), number(first.voters.size())}};
+}
+
 Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     const ServerId leader = cluster.leader();
-    if (now == Prospect::leaderLacksMajority)
-        return powerlessText(cluster, leader, !mayCommitAnything(cluster, leader));
+    if (now == Prospect::leaderLacksMajority) {
+        Text text = powerlessText(cluster, leader, !mayCommitAnything(cluster, leader));
+        if (isOtherHalfStuck(cluster, leader))
+            addSentences(text, kOthersCannotElect);
+        return text;
+    }
     if (now == Prospect::electionImpossible)
         return explaining::noElectionText(cluster);
     if (now == Prospect::electionPossible && before == Prospect::electionImpossible)
@@ -194,9 +221,12 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     if (!members.outgoing.empty())
         return {before == Prospect::leaderHasMajority ? kKeepsBothMajorities : kReachesBothAgain,
                 {cluster.nameOf(leader)}};
-    return {before == Prospect::leaderHasMajority ? kKeepsMajority : kReachesAgain,
-            {cluster.nameOf(leader), number(reached.intersection(members.voters).size()),
-             countOfVoters(members.voters, cluster)}};
+    Text text(before == Prospect::leaderHasMajority ? kKeepsMajority : kReachesAgain,
+              {cluster.nameOf(leader), number(reached.intersection(members.voters).size()),
+               countOfVoters(members.voters, cluster)});
+    if (before == Prospect::leaderHasMajority)
+        addSentences(text, gainOfShrinkingText(cluster, leader, reached));
+    return text;
 }
 
 Text unopposedText(const Cluster& cluster, ServerId follower) {

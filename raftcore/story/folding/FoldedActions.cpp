@@ -4,11 +4,13 @@
 #include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Settings.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/folding/FoldedChanges.h"
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace raft::story {
 namespace {
@@ -277,6 +279,21 @@ Steps withLossesOfCrash(const Steps& steps) {
     });
 }
 
+/// The window sets the latency of a link with one action for each direction.
+Steps withBothWaysAsOne(const Steps& steps) {
+    const auto continues = [](StepRun run, const StoryStep& next) {
+        const StoryStep& last = run.back();
+        return run.size() == 1 && last.text.source == kLinkTakes && next.text.source == kLinkTakes &&
+               next.time == last.time && next.text.arguments.front() == last.text.arguments.front() &&
+               std::ranges::equal(next.servers, last.servers | std::views::reverse);
+    };
+    return mergedRuns(steps, continues, [](StepRun run) {
+        StoryStep both = run.back();
+        both.text.source = QT_TRANSLATE_NOOP("text", "Messages between %3 and %2 now take %1 ms.");
+        return both;
+    });
+}
+
 /// Actions of one moment are one step if they are alike, or only settings. Others each need their picture: the second
 /// could hide or undo the first.
 Steps withActionsAsOne(const Steps& steps) {
@@ -295,7 +312,7 @@ Steps withActionsMerged(const Steps& steps, const Cluster& names, const IsPinned
     const Steps stopped = withCrashesAsOne(withShutdownsAsOne(steps, names, isPinned), names, isPinned);
     const Steps ofServers = withLossesAsOne(withResumesAsOne(stopped, names, isPinned), names);
     return withActionsAsOne(
-        withLossesOfCrash(withCutsAsOne(withMovedPartitions(ofServers, isPinned), names, isPinned)));
+        withLossesOfCrash(withCutsAsOne(withMovedPartitions(withBothWaysAsOne(ofServers), isPinned), names, isPinned)));
 }
 
 Steps withTimeoutsAsOne(const Steps& steps, const Cluster& names) {

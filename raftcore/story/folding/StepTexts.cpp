@@ -60,15 +60,13 @@ Keeping keepingOf(const StoryStep& step) {
     if (step.isAction() || step.text.source == kSent || tellsSendingAndCommit(step) ||
         step.text.source == kChangeIsStuck || tellsOutcomeOfRetry(step.text))
         return Keeping::longest;
-    if (step.text.source == kLosesQuorum)
-        return Keeping::usually;
     // A leader's stepping down is the cause of the next election.
     const bool isOnWay =
         (isRefusedForItsLog(step) || step.kind == Kind::caughtUp) && stepDownOf(forVideo(step)).empty();
     // A term that rises without a word puzzles less than a crown that comes from nowhere.
-    return isOnWay || step.kind == Kind::stepsDown || step.kind == Kind::noMajority ||
-                   step.text.source == kOfEarlierTerm || step.text.source == kEndsJoint ||
-                   step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort
+    return isOnWay || step.kind == Kind::noMajority || step.text.source == kOfEarlierTerm ||
+                   step.text.source == kEndsJoint || step.text.source == kBeginsJoint ||
+                   step.text.source == kBeginsJointInShort
                ? Keeping::briefly
                : Keeping::usually;
 }
@@ -90,16 +88,20 @@ bool tellsInheritance(const Text& aside) {
     return aside.source == kInheritedEntry || aside.source == kInheritedEntries;
 }
 
+/// Whether a majority is left where few would expect one.
+static bool isMajorityThePoint(const Text& text) {
+    return text.source == kSplitsInHalves || says(text, kTooFewBeforeChange);
+}
+
 Text briefTextOf(const StoryStep& step) {
     Text text = step.text;
     std::erase_if(text.next, [](const Text& each) { return tellsInheritance(each) || each.source == kFallsShort; });
     // That several can crash at once, that a half is enough, or that a working leader can be unseated, is rather the
     // point than an aside.
-    const bool isMajorityThePoint =
-        tellsSeveralStops(text) || text.source == kSplitsInHalves || says(text, kNoLongerHears);
+    const bool keepsMajority = isMajorityThePoint(text) || tellsSeveralStops(text) || says(text, kNoLongerHears);
     std::erase_if(text.next,
-                  [isMajorityThePoint, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
-                      return ((tellsMajorityKept(each) || each.source == kCanStillElect) && !isMajorityThePoint) ||
+                  [keepsMajority, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
+                      return ((tellsMajorityKept(each) || each.source == kCanStillElect) && !keepsMajority) ||
                              (isLong && (each.source == kNotHeld || each.source == kReachesOnly ||
                                          each.source == kHearsOnly || each.source == kLacks));
                   });
@@ -305,13 +307,13 @@ Text shortestTextOf(const StoryStep& step) {
         return {};
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
     for (const Text& each : step.text.next) {
-        if (tellsUncounted(each) || (text.source == kSplitsInHalves && tellsMajorityKept(each)) ||
-            each.source == kHeartbeatsStop || each.source == kBackInTime || each.source == kBackTooLate ||
-            each.source == kIsStillCutOff || each.source == kFirstLearner || each.source == kFirstLearners ||
-            each.source == kBeginsJointInShort || each.source == kHasNoAnswer || each.source == kHeldUnknown ||
-            each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm || each.source == kOneRejoins ||
-            each.source == kSeveralRejoin || each.source == kIsOnlyLearner || each.source == kAreOnlyLearners ||
-            each.source == kIsLearnerUnaware)
+        if (tellsUncounted(each) || (isMajorityThePoint(step.text) && tellsMajorityKept(each)) ||
+            each.source == kTooFewBeforeChange || each.source == kHeartbeatsStop || each.source == kBackInTime ||
+            each.source == kBackTooLate || each.source == kIsStillCutOff || each.source == kFirstLearner ||
+            each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer ||
+            each.source == kHeldUnknown || each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm ||
+            each.source == kOneRejoins || each.source == kSeveralRejoin || each.source == kIsOnlyLearner ||
+            each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware)
             addSentences(text, each);
     }
     return text;
@@ -348,6 +350,8 @@ Text shortFailureOf(const StoryStep& step) {
 }
 
 Text withShortestReason(Text text, const StoryStep& step, const Cluster& before, const Cluster& after) {
+    if (text.source == kSplitsInHalves && text.next.empty() && says(step.text, kOthersCannotElect))
+        addSentences(text, QT_TRANSLATE_NOOP("text", "Neither of them can commit, or elect a leader."));
     if (step.kind == Kind::action && text.next.empty())
         addSentences(text, changeOfMajority(before, after));
     const auto old = std::find_if(step.text.next.begin(), step.text.next.end(), namesOldLeaders);

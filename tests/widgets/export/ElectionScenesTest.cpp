@@ -321,7 +321,7 @@ TEST_F(ElectionScenes, ALeaderThatWakesUpIsSaidToBeRefused) {
         206, 4);
     EXPECT_TRUE(has(texts(), "still believes that it leads term 1.")) << raft::listOf(texts(), "\n");
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
-        EXPECT_TRUE(has(told, "S1, S2 and S4 refuse entries from its old term 1.")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "its term 1 is over, and S1, S2 and S4 know it.")) << raft::listOf(told, "\n");
 }
 
 TEST_F(ElectionScenes, NoStragglerIsToldAsIfItCausedTheCommit) {

@@ -156,7 +156,7 @@ TEST_F(FaultScenes, ARetriedCompareAndSetIsSaidToFailEverywhere) {
     act(write(294, "lock=free") + ", " + write(419, "cas lock free A") + R"(, {"do": "stop", "server": 3}, )" +
             write(887, "cas lock free A") + ", " + write(1288, "get lock"),
         121);
-    expectEverywhere("Entry 3 fails and changes nothing");
+    expectEverywhere("The first try has set lock to “A”, so the retry fails.");
     EXPECT_TRUE(has(texts(), "which was on its way at the crash")) << raft::listOf(texts(), "\n");
 }
 

@@ -94,7 +94,7 @@ TEST_F(MixedScenes, ACommandThatIsSentTwiceIsToldApartFromTheFirst) {
         80);
     expectEverywhere("That is a retry: the first try has had no answer.");
     expectEverywhere("Both tries are committed. The first try has set likes to 42, so the retry fails.");
-    EXPECT_TRUE(texts().back().ends_with("The client is told “failed”, although its command has worked."));
+    expectEverywhere("The client is told “failed”, although its command has worked.");
     EXPECT_FALSE(has(texts(), "from an earlier term")) << "its commit comes next";
 }
 
@@ -123,7 +123,32 @@ TEST_F(MixedScenes, TheOnlyServerOfBothMajoritiesIsSaidToBeTheOnlyOneThatCanWin)
 
 TEST_F(MixedScenes, TheCrashOfADeafLeaderIsSaidToFreeTheOthers) {
     act(R"({"at": 340, "do": "block", "to": 3}, {"at": 600, "do": "stop", "server": 3})", 70);
-    expectEverywhere("Only now do the heartbeats stop, so that the others can elect a leader.");
+    expectEverywhere("Only now can the others elect a leader.");
+}
+
+TEST_F(MixedScenes, AnEvenSplitSaysThatTheOtherHalfCannotElect) {
+    act(R"({"at": 400, "do": "partition", "groups": [[1, 2]]}, )" + write(450, "x=1"), 90, 4);
+    EXPECT_TRUE(has(texts(), "The others are too few to elect a leader."));
+    expectEverywhere("elect a leader.");
+}
+
+TEST_F(MixedScenes, AStopAfterAShrinkSaysWhatTheChangeHasSaved) {
+    act(R"({"at": 300, "do": "stop", "server": 4}, {"do": "stop", "server": 5},
+           {"at": 400, "do": "changeConfiguration", "voters": [1, 2, 3], "method": "joint"},
+           {"at": 700, "do": "stop", "server": 1})",
+        150, 5, R"({"jointConsensus": true})");
+    expectEverywhere("2 of 3 voters. Without the change of members, 2 of 5 would be too few.");
+}
+
+TEST_F(MixedScenes, ALocalReadAfterACatchUpIsCalledUpToDate) {
+    const auto read = [](int time) {
+        return R"(, {"do": "read", "server": 1, "key": "x", "mode": "local", "at": )" + std::to_string(time) + "}";
+    };
+    act(R"({"at": 300, "do": "partition", "groups": [[1]]}, )" + write(310, "x=1") + read(350) +
+            R"(, {"at": 360, "do": "healAll"})" + read(520),
+        70);
+    EXPECT_TRUE(has(texts(), "That is out of date"));
+    expectEverywhere("This local read is up to date.");
 }
 
 TEST_F(MixedScenes, AHandoverSaysThatItsTargetIsDown) {
@@ -326,7 +351,8 @@ TEST_F(MixedScenes, ARetryAfterAnotherWriteIsSaidToRunASecondTime) {
             write(538, "owner=ann"),
         66);
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
-        EXPECT_TRUE(has(told, "the command of entry 1 is executed a second time")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "The retry is committed, too. So the command is executed twice."))
+            << raft::listOf(told, "\n");
 }
 
 TEST_F(MixedScenes, AFigureKeepsThePictureOfTheFirstCommitAfterAFault) {

@@ -140,7 +140,7 @@ TEST_F(VideoScenes, UntickingAStepBringsBackNoOtherCommand) {
 
 TEST_F(VideoScenes, ARepeatedCommandIsNotAlsoSaidToHaveSurvived) {
     actRepeatedSwap();
-    EXPECT_FALSE(stepWith("executed a second time").text.contains("survived"));
+    EXPECT_FALSE(stepWith("so the retry fails").text.contains("survived"));
 }
 
 } // namespace raftarium

@@ -26,6 +26,15 @@ protected:
                 write(350, "x=2"),
             75);
     }
+    /// Both links of the leader take 80 ms each way.
+    void actSlowLinks(const std::string& then, int events) {
+        act(R"({"at": 300, "do": "setTiming", "from": 1, "to": 3, "latency": [80, 80]},
+               {"do": "setTiming", "from": 3, "to": 1, "latency": [80, 80]},
+               {"do": "setTiming", "from": 2, "to": 3, "latency": [80, 80]},
+               {"do": "setTiming", "from": 3, "to": 2, "latency": [80, 80]}, )" +
+                then,
+            events, 3, R"({"leadershipTransfer": true})");
+    }
     /// What the still of a step draws.
     scene::StageFacts factsOfStep(const char* words) {
         static_cast<void>(arrowsOfStep(words));
@@ -96,6 +105,19 @@ TEST_F(WaitingScenes, TheHeartbeatsOfADeafLeaderAreDrawn) {
 TEST_F(WaitingScenes, TheLegendExplainsASlowLink) {
     act(R"({"at": 330, "do": "setTiming", "from": 3, "to": 1, "latency": [80, 100]}, )" + write(380, "x=1"), 50);
     EXPECT_TRUE(has(wordsOfFigure(), "slow or lossy link"));
+}
+
+TEST_F(WaitingScenes, ALinkThatIsSlowBothWaysIsToldOnce) {
+    actSlowLinks(write(500, "x=1"), 70);
+    expectEverywhere("Messages between S1 and S3 now take 80 ms.");
+    EXPECT_FALSE(has(texts(), "Messages from"));
+    EXPECT_TRUE(has(texts(), "The links to S1 and S2 are slow, and there is no majority without them."));
+}
+
+TEST_F(WaitingScenes, AHandoverOverSlowLinksIsNotSaidToHaveFailed) {
+    actSlowLinks(R"({"at": 500, "do": "transfer", "to": 1})", 90);
+    EXPECT_TRUE(has(texts(), "S1 wins term 2")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "has not taken over"));
 }
 
 TEST_F(WaitingScenes, FullDisksAreNotCalledMissingAnswers) {

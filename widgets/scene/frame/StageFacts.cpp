@@ -224,8 +224,12 @@ void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
         return fact;
     };
     if (facts.hasArrows) {
-        for (const FigureArrow& arrow : *frame.arrows)
-            add(arrow.message, arrow.message.since).isLost = arrow.isLost;
+        for (const FigureArrow& arrow : *frame.arrows) {
+            MessageFact& fact = add(arrow.message, arrow.message.since);
+            fact.isLost = arrow.isLost;
+            if (fact.isDelayed)
+                fact.part = frame.cluster.findMessage(fact.id) ? 0 : 1;
+        }
         return;
     }
     const auto isShown = [&frame](const raft::InFlight& flight) {

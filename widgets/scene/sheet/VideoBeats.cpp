@@ -92,8 +92,8 @@ bool FrameWriter::open(const Beats& beats, const ScriptPlan& plan, raft::EventIn
     return true;
 }
 
-/// Whether the last of these events is the arrival of a delayed message that changes nothing.
-static bool endsDelayInVain(const raft::BranchHistory& history, raft::EventIndex events) {
+/// Whether the last of these events is the arrival of entries, or of a delayed message, that changes nothing.
+static bool arrivesInVain(const raft::BranchHistory& history, raft::EventIndex events) {
     if (events == 0 || history.record(events - 1).kind != raft::EventKind::deliver)
         return false;
     const raft::Cluster before = history.stateAfter(events - 1);
@@ -101,7 +101,8 @@ static bool endsDelayInVain(const raft::BranchHistory& history, raft::EventIndex
     if (!flight || flight->arrived || flight->message->isClients())
         return false;
     const raft::Message& message = *flight->message;
-    return flight->due - flight->sent > before.linkTiming(message.from, message.to).latency.high &&
+    const bool isLate = flight->due - flight->sent > before.linkTiming(message.from, message.to).latency.high;
+    return (isLate || (message.kind() == raft::MessageKind::appendEntries && !message.isHeartbeat())) &&
            (history.record(events - 1).marks & raft::mark::kCommit) == 0 && before.findHost(message.to) &&
            before.server(message.to).role == history.stateAfter(events).server(message.to).role &&
            before.server(message.to).persistent == history.stateAfter(events).server(message.to).persistent;
@@ -111,13 +112,17 @@ void FrameWriter::play(const Beat& beat, double speed) {
     // The share of the time that goes to the beginning, if the middle is left out.
     constexpr double kBeginning = 0.6;
     const raft::BranchHistory& history = timeline_.history();
-    // Such a message would leave no trace beside its text, so it waits at its receiver while that is read.
-    const bool waitsAtReceiver = !beat.goesOn && endsDelayInVain(history, beat.events);
-    timeline_.seek(beat.events - (waitsAtReceiver ? 1 : 0));
-    if (waitsAtReceiver)
-        timeline_.advanceTo(history.timeAfter(beat.events));
     if (!beat.goesOn)
         script_.texts.push_back(beat.text);
+    // Such a message would be gone when its text appears, so it waits at its receiver for a moment.
+    constexpr double kLongestWait = 1.5;
+    const double waits = !beat.goesOn && arrivesInVain(history, beat.events) ? std::min(kLongestWait, beat.still) : 0;
+    if (waits > 0) {
+        timeline_.seek(beat.events - 1);
+        timeline_.advanceTo(history.timeAfter(beat.events));
+        stay(waits, speed, 0);
+    }
+    timeline_.seek(beat.events);
     // A message that somebody has dropped is what the text is about.
     const bool isDrop = beat.events > 0 && history.actionAt(beat.events - 1) &&
                         (history.record(beat.events - 1).marks & raft::mark::kLoss) != 0;
@@ -125,9 +130,7 @@ void FrameWriter::play(const Beat& beat, double speed) {
     const bool staysSettled = !isDrop && !script_.frames.empty() && script_.frames.back().isSettled &&
                               script_.frames.back().events + 1 == beat.events &&
                               script_.frames.back().time == timeline_.moment().time;
-    stay(beat.still, speed, isDrop ? beat.still : staysSettled ? 0 : kLossFades);
-    if (waitsAtReceiver)
-        timeline_.seek(beat.events);
+    stay(beat.still - waits, speed, isDrop ? beat.still : staysSettled ? 0 : kLossFades);
     const bool hasSettled = beat.still > kLossFades && !isDrop;
     const double skips = beat.way.secondsAt(speed) - beat.moves;
     const double begin = due_;

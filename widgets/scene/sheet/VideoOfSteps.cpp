@@ -122,11 +122,13 @@ public:
             if (!isPlayed(each.event))
                 script.hidden.insert(wayOf(history_.record(each.event)));
         }
-        // A text about a request is also about its refusal, even if that changes nothing.
+        // A text about a request is also about its refusal, even if that changes nothing. A remark on a message
+        // has nothing else to show than its answer.
         for (const ScriptStep& step : told_) {
             const raft::Cluster then = history_.stateAfter(step.events);
             for (const raft::InFlight& each : then.inFlight()) {
-                if (each.cause + 1 == step.events && each.message->isDenial())
+                if (each.cause + 1 == step.events &&
+                    (each.message->isDenial() || (step.parts.isRemark && each.message->isReply())))
                     script.hidden.erase({each.cause, each.message->to});
             }
         }

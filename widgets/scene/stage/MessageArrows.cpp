@@ -131,8 +131,11 @@ DrawnMessage glyphOnArrow(const DrawnArrow& arrow, double along, const StageLayo
 void spreadArrows(std::vector<DrawnArrow>& arrows, const StageLayout& layout) {
     std::vector<Route> lanes;
     lanes.reserve(arrows.size());
-    for (const DrawnArrow& each : arrows)
+    for (const DrawnArrow& each : arrows) {
         lanes.push_back(laneBetween(layout, each.fact->from, each.fact->to));
+        // That is enough for a lane of its own, beside the messages that overtake it.
+        lanes.back().from.x -= each.fact->isDelayed ? 0.1 : 0;
+    }
     const double step = spreadLanes(lanes, layout);
     for (std::size_t i = 0; i < arrows.size(); ++i) {
         arrows[i].line = laneLine(lanes[i]);
@@ -223,7 +226,11 @@ std::vector<DrawnMessage> placeOnArrows(const std::vector<DrawnArrow>& arrows, c
             continue;
         }
         std::vector<DrawnMessage> tries;
-        for (const double part : {0.5, 0.43, 0.57, 0.36, 0.64, 0.29, 0.71, 0.22, 0.78})
+        std::array parts{0.5, 0.43, 0.57, 0.36, 0.64, 0.29, 0.71, 0.22, 0.78};
+        // Its place tells whether it has arrived.
+        if (arrow.fact->isDelayed)
+            std::ranges::sort(parts, {}, [&arrow](double part) { return std::abs(part - arrow.fact->part); });
+        for (const double part : parts)
             tries.push_back(glyphOnArrow(arrow, part * lengthOfArrow(arrow.line), layout));
         // A lane that ends at the partition next to its sender has no upright part to speak of.
         if (layout.rows && arrow.fact->isLost) {
@@ -293,6 +300,11 @@ void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const Sta
         const Color color = theme.term(fact->isClients ? 0 : fact->term).line;
         const Point tip = line.back();
         sketch.show(linkId(fact->from, fact->to));
+        // A head would say that it has arrived.
+        if (fact->isDelayed && fact->part < 1 && !fact->isLost) {
+            sketch.polyline(line, {color, width, {width, 2.5 * width}});
+            continue;
+        }
         sketch.polyline(fact->isLost ? line : beginningOf(line, lengthOfArrow(line) - head), {color, width, {}});
         if (fact->isLost && fact->meetsOneWayCut)
             continue;
