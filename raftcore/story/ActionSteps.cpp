@@ -185,6 +185,27 @@ private:
                timing.electionTimeout.low * kCertain / speed < timing.heartbeat;
     }
 
+    [[nodiscard]] bool tellDisk(const action::Disk& disk) const {
+        const auto hearsIt = [&](const Host& host) {
+            return !host.isActive() || host.id() == disk.server ||
+                   explaining::passes(cluster_, MessageKind::appendEntries, disk.server, host.id());
+        };
+        // A reader would expect Raft to replace such a leader.
+        if (disk.state == DiskState::full && knownLeader(cluster_) == disk.server && isPredictable(cluster_) &&
+            cluster_.findHost(disk.server)->isActive() && cluster_.hosts().size() > 1 &&
+            std::ranges::all_of(cluster_.hosts(), hearsIt)) {
+            Text text(QT_TRANSLATE_NOOP("text", "The disk of the leader %1 is full, so it can take no more commands."),
+                      {nameOf(disk.server)});
+            addSentences(text, kHeartbeatsGoOn);
+            return say(std::move(text), {disk.server});
+        }
+        return sayOf(disk.server,
+                     std::array{QT_TRANSLATE_NOOP("text", "The disk of %1 works normally again."),
+                                QT_TRANSLATE_NOOP("text", "The disk of %1 becomes slow."),
+                                QT_TRANSLATE_NOOP("text", "The disk of %1 is full, so it can store no more entries."),
+                                kLosesDisk}[static_cast<std::size_t>(disk.state)]);
+    }
+
     [[nodiscard]] bool tellOfSurroundings() const {
         if (const auto* clock = action_.as<action::Clock>()) {
             if (!clock->speed)
@@ -210,12 +231,7 @@ private:
                              : QT_TRANSLATE_NOOP("text", "The clock of %1 keeps time again."));
         }
         if (const auto* disk = action_.as<action::Disk>())
-            return sayOf(
-                disk->server,
-                std::array{QT_TRANSLATE_NOOP("text", "The disk of %1 works normally again."),
-                           QT_TRANSLATE_NOOP("text", "The disk of %1 becomes slow."),
-                           QT_TRANSLATE_NOOP("text", "The disk of %1 is full, so it can store no more entries."),
-                           kLosesDisk}[static_cast<std::size_t>(disk->state)]);
+            return tellDisk(*disk);
         const auto* priority = action_.as<action::SetPriority>();
         return priority && say({QT_TRANSLATE_NOOP("text", "%1 gets the priority %2 in elections."),
                                 {nameOf(priority->server), number(priority->priority)}},
@@ -366,7 +382,7 @@ private:
         const auto isOrder = [](const InFlight& each) { return each.message->kind() == MessageKind::timeoutNow; };
         if (std::any_of(telling_.event.sent.begin(), telling_.event.sent.end(), isOrder))
             addSentences(text,
-                         {QT_TRANSLATE_NOOP("text", "It tells %1 to start an election at once."), {nameOf(target)}});
+                         {QT_TRANSLATE_NOOP("text", "%1 tells %2 to start an election at once."), text.arguments});
         else if (const Host* host = cluster_.findHost(target);
                  host && host->server.state().persistent.log.lastIndex() < telling_.state().persistent.log.lastIndex())
             addSentences(text, {kCatchesUpFirst, {nameOf(target)}});

@@ -19,7 +19,7 @@ inline constexpr const char* kKeepsTerm = QT_TRANSLATE_NOOP("text", "Its disk ha
 inline constexpr const char* kKeptOnDisk =
     QT_TRANSLATE_NOOP("text", "Its disk has kept term, vote and log, but not its commit index.");
 
-inline constexpr const char* kHeartbeatsStop = QT_TRANSLATE_NOOP("text", "Only now can the others elect a leader.");
+inline constexpr const char* kOthersCanElectNow = QT_TRANSLATE_NOOP("text", "Only now can the others elect a leader.");
 inline constexpr const char* kOthersCannotElect =
     QT_TRANSLATE_NOOP("text", "The others are too few to elect a leader.");
 inline constexpr const char* kTooFewBeforeChange =

@@ -172,13 +172,16 @@ static Text readThroughLogText(const Cluster& cluster, bool isStale) {
     return text;
 }
 
-/// Whether the request before this one was a local read at the same server, which has had another answer.
+/// Whether a recent local read of the same key at the same server has had another answer.
 static bool repeatsLocalRead(const Cluster& cluster, const Request& request) {
-    if (request.id < 2)
-        return false;
-    const Request& earlier = cluster.requestAt(request.id - 1);
-    return earlier.read == ReadMode::local && earlier.server == request.server && earlier.result != request.result &&
-           earlier.command->key == request.command->key;
+    constexpr std::uint64_t kFarthest = 4;
+    for (std::uint64_t back = 1; back <= kFarthest && back < request.id; ++back) {
+        const Request& earlier = cluster.requestAt(request.id - back);
+        if (earlier.read == ReadMode::local && earlier.server == request.server &&
+            earlier.command->key == request.command->key)
+            return earlier.result != request.result;
+    }
+    return false;
 }
 
 void Clients::endRead(const Telling& telling, const Request& request, const Latest& latest) {

@@ -423,9 +423,10 @@ static bool tellRetryCommitted(const Telling& telling, const std::vector<Indexed
     if (!telling.isSound || (commands.size() > 1 && !isWithFirst) || !log.has(first) ||
         !isRetry(telling.cluster, *commands.back().entry.command()))
         return false;
-    telling.tell(StoryKind::committed, commitOfRetry(log, commands.back(), first, isWithFirst),
-                 serversWith(telling.host ? telling.host->id() : 0), commands);
-    return true;
+    const Text text = commitOfRetry(log, commands.back(), first, isWithFirst);
+    if (!text.empty())
+        telling.tell(StoryKind::committed, text, serversWith(telling.host ? telling.host->id() : 0), commands);
+    return !text.empty();
 }
 
 void Commands::commit(const Telling& telling) {

@@ -52,7 +52,8 @@ inline constexpr const char* kLinkIsCut = QT_TRANSLATE_NOOP("text", "The link be
 inline constexpr const char* kIsCutOneWay = QT_TRANSLATE_NOOP("text", "Messages from %1 no longer get to %2.");
 inline constexpr const char* kIsToJoin = QT_TRANSLATE_NOOP("text", "An operator asks to add %1.");
 inline constexpr const char* kLosesDisk = QT_TRANSLATE_NOOP("text", "%1 loses all that was on its disk.");
-inline constexpr const char* kTransfers = QT_TRANSLATE_NOOP("text", "%1 begins to transfer its leadership to %2.");
+inline constexpr const char* kTransfers =
+    QT_TRANSLATE_NOOP("text", "An operator asks %1 to transfer its leadership to %2.");
 inline constexpr const char* kHearsNoLeader =
     QT_TRANSLATE_NOOP("text", "%1 hears from no leader, and asks for votes in term %2.");
 inline constexpr const char* kReachesAgain = QT_TRANSLATE_NOOP("text", "%1 reaches a majority again: %2 of %3.");

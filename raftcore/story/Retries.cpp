@@ -34,12 +34,14 @@ Text commitOfRetry(const Log& committed, const IndexedEntry& retry, Index first,
     const Command& command = *retry.entry.command();
     Text text(isWithFirst ? QT_TRANSLATE_NOOP("text", "Both tries are committed.")
                           : QT_TRANSLATE_NOOP("text", "The retry is committed, too."));
-    const bool misleads = committed.has(first) && committed.has(retry.index) && !isFailedSwap(committed, first) &&
-                          isFailedSwap(committed, retry.index);
-    if (!misleads) {
+    if (command.kind != CommandKind::compareAndSet) {
         addSentences(text, kRetryRunsTwice);
         return text;
     }
+    const std::optional<Store> before = storeAfter(committed, retry.index - 1);
+    const std::string* value = before ? before->find(command.key) : nullptr;
+    if (!value || *value != command.value || isFailedSwap(committed, first) || !isFailedSwap(committed, retry.index))
+        return {};
     addSentences(text, {QT_TRANSLATE_NOOP("text", "The first try has set %1 to %2, so the retry fails."),
                         {shortened(printable(command.key), 24), valueName(command.value)}});
     addSentences(text, kRetryMisleads);

@@ -16,7 +16,7 @@ bool isRetry(const Cluster& cluster, const Command& command);
 /// What follows the sentence that a leader gets a retry.
 Text arrivalOfRetry(const Telling& telling);
 /// Tells that a retry is committed, and what it does. `first` is the index of the first try, and `isWithFirst` says
-/// that it is committed in the same event.
+/// that it is committed in the same event. Empty for a compare-and-set, unless it fails because of the first try.
 Text commitOfRetry(const Log& committed, const IndexedEntry& retry, Index first, bool isWithFirst);
 /// Whether a text is one of those.
 bool tellsOutcomeOfRetry(const Text& text);

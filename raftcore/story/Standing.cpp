@@ -204,7 +204,7 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     if (now == Prospect::electionPossible && before == Prospect::electionImpossible)
         return kCanElectAgain;
     if (now == Prospect::electionPossible && before == Prospect::leaderLacksMajority && followDeafLeader(cluster))
-        return kHeartbeatsStop;
+        return kOthersCanElectNow;
     if (now == Prospect::electionPossible)
         return leader == 0 ? kNobodyLeads : silenceText(cluster, leader);
     // A higher term within reach or under way is about to end its rule.

@@ -60,13 +60,15 @@ Keeping keepingOf(const StoryStep& step) {
     if (step.isAction() || step.text.source == kSent || tellsSendingAndCommit(step) ||
         step.text.source == kChangeIsStuck || tellsOutcomeOfRetry(step.text))
         return Keeping::longest;
+    if (step.text.source == kLosesQuorum)
+        return Keeping::usually;
     // A leader's stepping down is the cause of the next election.
     const bool isOnWay =
         (isRefusedForItsLog(step) || step.kind == Kind::caughtUp) && stepDownOf(forVideo(step)).empty();
     // A term that rises without a word puzzles less than a crown that comes from nowhere.
-    return isOnWay || step.kind == Kind::noMajority || step.text.source == kOfEarlierTerm ||
-                   step.text.source == kEndsJoint || step.text.source == kBeginsJoint ||
-                   step.text.source == kBeginsJointInShort
+    return isOnWay || step.kind == Kind::stepsDown || step.kind == Kind::noMajority ||
+                   step.text.source == kOfEarlierTerm || step.text.source == kEndsJoint ||
+                   step.text.source == kBeginsJoint || step.text.source == kBeginsJointInShort
                ? Keeping::briefly
                : Keeping::usually;
 }
@@ -308,7 +310,7 @@ Text shortestTextOf(const StoryStep& step) {
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
     for (const Text& each : step.text.next) {
         if (tellsUncounted(each) || (isMajorityThePoint(step.text) && tellsMajorityKept(each)) ||
-            each.source == kTooFewBeforeChange || each.source == kHeartbeatsStop || each.source == kBackInTime ||
+            each.source == kTooFewBeforeChange || each.source == kOthersCanElectNow || each.source == kBackInTime ||
             each.source == kBackTooLate || each.source == kIsStillCutOff || each.source == kFirstLearner ||
             each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer ||
             each.source == kHeldUnknown || each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm ||

@@ -127,6 +127,14 @@ TEST_F(WaitingScenes, FullDisksAreNotCalledMissingAnswers) {
         << raft::listOf(texts(), "\n");
 }
 
+TEST_F(WaitingScenes, ALeaderWithAFullDiskWaitsForAnOperator) {
+    act(R"({"at": 330, "do": "disk", "server": 3, "state": "full"}, {"at": 700, "do": "transfer", "to": 1})", 80, 3,
+        R"({"leadershipTransfer": true})");
+    expectEverywhere("so it can take no more commands. Its heartbeats still reach the others");
+    expectEverywhere("An operator asks S3 to transfer its leadership to S1.");
+    EXPECT_EQ(arrowsOfStep("Its heartbeats still reach").size(), 2U);
+}
+
 TEST_F(WaitingScenes, OnlyAVeryFastClockIsSaidToOutrunTheHeartbeats) {
     act(R"({"at": 340, "do": "clock", "server": 1, "speed": 4})", 40);
     EXPECT_TRUE(has(texts(), "can run out between two heartbeats"));

@@ -543,13 +543,18 @@ static void addWaitingEntries(const raft::Cluster& cluster, std::vector<FigureAr
     }
 }
 
-/// The text of a fault says so if it takes a leader's majority away, and yet all servers go on hearing that leader.
-static void addNextHeartbeats(const raft::Cluster& cluster, const raft::BranchHistory& history,
-                              std::vector<FigureArrow>& arrows) {
-    using raft::story::Prospect;
-    if (raft::story::prospectOf(cluster) != Prospect::leaderLacksMajority ||
-        raft::story::prospectOf(history.stateAfter(cluster.eventCount() - 1)) == Prospect::leaderLacksMajority)
-        return;
+/// Whether the last event is a fault after which the leader can commit nothing new.
+static bool disablesLeader(const raft::Cluster& cluster, const raft::BranchHistory& history) {
+    const auto isUseless = [](const raft::Cluster& each) {
+        const raft::Host* leader = each.findHost(each.leader());
+        return leader && (leader->diskState == raft::DiskState::full ||
+                          raft::story::prospectOf(each) == raft::story::Prospect::leaderLacksMajority);
+    };
+    return isUseless(cluster) && !isUseless(history.stateAfter(cluster.eventCount() - 1));
+}
+
+/// The text of such a fault says so if all servers go on hearing that leader.
+static void addNextHeartbeats(const raft::Cluster& cluster, std::vector<FigureArrow>& arrows) {
     // The run itself can go on with another action.
     raft::Cluster later = cluster;
     for (raft::EventIndex i = 0; i < kFarthest && later.nextEventTime() != raft::kNever; ++i) {
@@ -595,8 +600,8 @@ void FrameMaker::addArrows(Frame& frame, Arrows which) const {
         addCopiesUnderWay(leader, frame.cluster.server(leader).persistent.log.lastIndex(), frame.cluster, wanted);
     if (which == Arrows::ofLastEvent && events > 0 && timeline_.history().actionAt(events - 1)) {
         addWaitingEntries(frame.cluster, wanted);
-        if (frame.options.isOfStory && wanted.empty())
-            addNextHeartbeats(frame.cluster, timeline_.history(), wanted);
+        if (frame.options.isOfStory && wanted.empty() && disablesLeader(frame.cluster, timeline_.history()))
+            addNextHeartbeats(frame.cluster, wanted);
     }
     // An author blocks messages only to set up what the caption describes.
     std::erase_if(wanted, [which](const FigureArrow& each) {
