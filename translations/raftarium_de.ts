@@ -30903,10 +30903,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Das Log von %1 passt nicht, also versucht %2 einen früheren Index.</translation>
     </message>
     <message>
-        <source>It tells %1 to start an election at once.</source>
-        <translation>Er fordert %1 auf, sofort eine Wahl zu beginnen.</translation>
-    </message>
-    <message>
         <source>This read went through the log.</source>
         <translation>Dieses Lesen ging über das Log.</translation>
     </message>
@@ -31557,10 +31553,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 still believes that it leads term %2.</source>
         <translation>%1 glaubt noch, Leader von Term %2 zu sein.</translation>
-    </message>
-    <message>
-        <source>%1 can never commit that: %2 refuse entries from its old term %3.</source>
-        <translation>%1 kann das nie committen: %2 lehnen Einträge aus seinem alten Term %3 ab.</translation>
     </message>
     <message>
         <source>%2 has not taken over within %3 ms, so %1 gives up the transfer, and goes on leading.</source>
@@ -32641,91 +32633,135 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>The clock of %1 runs so fast that its election timer can run out between two heartbeats.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Uhr von %1 geht so schnell, dass sein Wahl-Timer zwischen zwei Heartbeats ablaufen kann.</translation>
     </message>
     <message>
         <source>But %1 is down.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Only now do the heartbeats stop, so that the others can elect a leader.</source>
-        <translation type="unfinished"></translation>
+        <translation>Aber %1 ist ausgefallen.</translation>
     </message>
     <message>
         <source>That is out of date: %1 was already %2 when the client asked.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist veraltet: %1 war schon %2, als der Client fragte.</translation>
     </message>
     <message>
         <source>The slow disk of %1 had not finished writing.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die langsame Platte von %1 war mit dem Schreiben noch nicht fertig.</translation>
     </message>
     <message>
         <source>%1 has got %2, but may confirm that only once its slow disk has stored it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat %2 bekommen, darf das aber erst bestätigen, wenn seine langsame Platte es gespeichert hat.</translation>
     </message>
     <message>
         <source>%1 have got %2, but may confirm that only once their slow disks have stored it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 haben %2 bekommen, dürfen das aber erst bestätigen, wenn ihre langsamen Platten es gespeichert haben.</translation>
     </message>
     <message>
         <source>So the commit has to wait.</source>
-        <translation type="unfinished"></translation>
+        <translation>Also muss der Commit warten.</translation>
     </message>
     <message>
         <source>No other running server has the committed %1, so none of them could win.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist committet und fehlt allen anderen laufenden Servern, also konnte keiner von ihnen gewinnen.</translation>
     </message>
     <message>
         <source>Now %1 cannot commit.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jetzt kann %1 nicht committen.</translation>
     </message>
     <message>
         <source>a retry that runs twice</source>
-        <translation type="unfinished"></translation>
+        <translation>ein wiederholter Befehl, der zweimal ausgeführt wird</translation>
     </message>
     <message>
         <source>So the command is executed twice.</source>
-        <translation type="unfinished"></translation>
+        <translation>Also wird der Befehl zweimal ausgeführt.</translation>
     </message>
     <message>
         <source>Without a client session, %1 takes it for a new command.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ohne Sitzung des Clients hält %1 ihn für einen neuen Befehl.</translation>
     </message>
     <message>
         <source>Both tries are committed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Beide Versuche sind committet.</translation>
     </message>
     <message>
         <source>The retry is committed, too.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auch der zweite Versuch ist committet.</translation>
     </message>
     <message>
         <source>The first try has set %1 to %2, so the retry fails.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der erste Versuch hat %1 auf %2 gesetzt, also scheitert der zweite.</translation>
     </message>
     <message>
         <source>That is a retry: the first try has had no answer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist ein zweiter Versuch: Der erste blieb ohne Antwort.</translation>
     </message>
     <message>
         <source>The client is told “failed”, although its command has worked.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Client bekommt die Antwort „gescheitert“, obwohl sein Befehl gewirkt hat.</translation>
     </message>
     <message>
         <source>not on disk yet</source>
-        <translation type="unfinished"></translation>
+        <translation>noch nicht auf der Platte</translation>
     </message>
     <message>
         <source>compare failed: no effect</source>
-        <translation type="unfinished"></translation>
+        <translation>Vergleich gescheitert: ohne Wirkung</translation>
     </message>
     <message>
         <source>slow or lossy link</source>
-        <translation type="unfinished"></translation>
+        <translation>langsame oder unzuverlässige Verbindung</translation>
     </message>
     <message>
         <source>delayed message</source>
-        <translation type="unfinished"></translation>
+        <translation>verzögerte Nachricht</translation>
+    </message>
+    <message>
+        <source>The disk of the leader %1 is full, so it can take no more commands.</source>
+        <translation>Die Platte des Leaders %1 ist voll, also kann er keine Befehle mehr annehmen.</translation>
+    </message>
+    <message>
+        <source>%1 tells %2 to start an election at once.</source>
+        <translation>%1 fordert %2 auf, sofort eine Wahl zu beginnen.</translation>
+    </message>
+    <message>
+        <source>Only now can the others elect a leader.</source>
+        <translation>Erst jetzt können die anderen einen Leader wählen.</translation>
+    </message>
+    <message>
+        <source>The others are too few to elect a leader.</source>
+        <translation>Die anderen sind zu wenige, um einen Leader zu wählen.</translation>
+    </message>
+    <message>
+        <source>Without the change of members, %1 of %2 would be too few.</source>
+        <translation>Ohne die Änderung der Mitglieder wären %1 von %2 zu wenige.</translation>
+    </message>
+    <message>
+        <source>This local read is up to date.</source>
+        <translation>Dieses lokale Lesen liefert den aktuellen Wert.</translation>
+    </message>
+    <message>
+        <source>%1 can never commit that: its term %3 is over, and %2 know it.</source>
+        <translation>%1 kann das nie committen: Sein Term %3 ist vorbei, und %2 wissen das.</translation>
+    </message>
+    <message>
+        <source>The links to %1 are slow, and there is no majority without them.</source>
+        <translation>Die Verbindungen zu %1 sind langsam, und ohne sie gibt es keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>Messages between %3 and %2 now take %1 ms.</source>
+        <translation>Nachrichten zwischen %3 und %2 brauchen jetzt %1 ms.</translation>
+    </message>
+    <message>
+        <source>Neither of them can commit, or elect a leader.</source>
+        <translation>Keine von beiden kann committen oder einen Leader wählen.</translation>
+    </message>
+    <message>
+        <source>%1 has not heard of the new term, and gives up the transfer.</source>
+        <translation>%1 hat nichts vom neuen Term gehört und gibt die Übergabe auf.</translation>
+    </message>
+    <message>
+        <source>An operator asks %1 to transfer its leadership to %2.</source>
+        <translation>Ein Betreiber fordert %1 zur Übergabe an %2 auf.</translation>
     </message>
 </context>
 </TS>

@@ -30871,10 +30871,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 的日志不匹配，因此 %2 尝试更早的索引。</translation>
     </message>
     <message>
-        <source>It tells %1 to start an election at once.</source>
-        <translation>它让 %1 立即发起选举。</translation>
-    </message>
-    <message>
         <source>This read went through the log.</source>
         <translation>这次读取经过了日志。</translation>
     </message>
@@ -31525,10 +31521,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 still believes that it leads term %2.</source>
         <translation>%1 仍以为自己是任期 %2 的领导者。</translation>
-    </message>
-    <message>
-        <source>%1 can never commit that: %2 refuse entries from its old term %3.</source>
-        <translation>%1 永远无法提交它：%2 拒绝来自其旧任期 %3 的条目。</translation>
     </message>
     <message>
         <source>%2 has not taken over within %3 ms, so %1 gives up the transfer, and goes on leading.</source>
@@ -32609,91 +32601,135 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>The clock of %1 runs so fast that its election timer can run out between two heartbeats.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的时钟走得太快，它的选举计时器可能在两次心跳之间到期。</translation>
     </message>
     <message>
         <source>But %1 is down.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Only now do the heartbeats stop, so that the others can elect a leader.</source>
-        <translation type="unfinished"></translation>
+        <translation>但 %1 已停机。</translation>
     </message>
     <message>
         <source>That is out of date: %1 was already %2 when the client asked.</source>
-        <translation type="unfinished"></translation>
+        <translation>这个结果已过时：客户端查询时 %1 已经是 %2。</translation>
     </message>
     <message>
         <source>The slow disk of %1 had not finished writing.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的慢速磁盘还没有写完。</translation>
     </message>
     <message>
         <source>%1 has got %2, but may confirm that only once its slow disk has stored it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已收到 %2，但要等它的慢速磁盘存好之后才能确认。</translation>
     </message>
     <message>
         <source>%1 have got %2, but may confirm that only once their slow disks have stored it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已收到 %2，但要等它们的慢速磁盘存好之后才能确认。</translation>
     </message>
     <message>
         <source>So the commit has to wait.</source>
-        <translation type="unfinished"></translation>
+        <translation>所以提交只能等待。</translation>
     </message>
     <message>
         <source>No other running server has the committed %1, so none of them could win.</source>
-        <translation type="unfinished"></translation>
+        <translation>其他正在运行的服务器都没有已提交的 %1，所以它们都不可能当选。</translation>
     </message>
     <message>
         <source>Now %1 cannot commit.</source>
-        <translation type="unfinished"></translation>
+        <translation>现在 %1 无法提交。</translation>
     </message>
     <message>
         <source>a retry that runs twice</source>
-        <translation type="unfinished"></translation>
+        <translation>一次被执行两遍的重试</translation>
     </message>
     <message>
         <source>So the command is executed twice.</source>
-        <translation type="unfinished"></translation>
+        <translation>所以这条命令被执行了两次。</translation>
     </message>
     <message>
         <source>Without a client session, %1 takes it for a new command.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有客户端会话，%1 把它当作一条新命令。</translation>
     </message>
     <message>
         <source>Both tries are committed.</source>
-        <translation type="unfinished"></translation>
+        <translation>两次尝试都已提交。</translation>
     </message>
     <message>
         <source>The retry is committed, too.</source>
-        <translation type="unfinished"></translation>
+        <translation>重试也已提交。</translation>
     </message>
     <message>
         <source>The first try has set %1 to %2, so the retry fails.</source>
-        <translation type="unfinished"></translation>
+        <translation>第一次尝试已把 %1 设为 %2，所以重试失败。</translation>
     </message>
     <message>
         <source>That is a retry: the first try has had no answer.</source>
-        <translation type="unfinished"></translation>
+        <translation>这是一次重试：第一次尝试没有得到答复。</translation>
     </message>
     <message>
         <source>The client is told “failed”, although its command has worked.</source>
-        <translation type="unfinished"></translation>
+        <translation>客户端得到的答复是“失败”，尽管它的命令已经生效。</translation>
     </message>
     <message>
         <source>not on disk yet</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未写入磁盘</translation>
     </message>
     <message>
         <source>compare failed: no effect</source>
-        <translation type="unfinished"></translation>
+        <translation>比较失败：没有效果</translation>
     </message>
     <message>
         <source>slow or lossy link</source>
-        <translation type="unfinished"></translation>
+        <translation>慢速或丢包的链路</translation>
     </message>
     <message>
         <source>delayed message</source>
-        <translation type="unfinished"></translation>
+        <translation>被延迟的消息</translation>
+    </message>
+    <message>
+        <source>The disk of the leader %1 is full, so it can take no more commands.</source>
+        <translation>领导者 %1 的磁盘已满，无法再接受命令。</translation>
+    </message>
+    <message>
+        <source>%1 tells %2 to start an election at once.</source>
+        <translation>%1 让 %2 立即发起选举。</translation>
+    </message>
+    <message>
+        <source>Only now can the others elect a leader.</source>
+        <translation>直到现在，其他服务器才能选出领导者。</translation>
+    </message>
+    <message>
+        <source>The others are too few to elect a leader.</source>
+        <translation>其他服务器太少，选不出领导者。</translation>
+    </message>
+    <message>
+        <source>Without the change of members, %1 of %2 would be too few.</source>
+        <translation>如果没有成员变更，%2 台中只有 %1 台是不够的。</translation>
+    </message>
+    <message>
+        <source>This local read is up to date.</source>
+        <translation>这次本地读取的结果是最新的。</translation>
+    </message>
+    <message>
+        <source>%1 can never commit that: its term %3 is over, and %2 know it.</source>
+        <translation>%1 永远无法提交它：它的任期 %3 已经结束，%2 都已知道。</translation>
+    </message>
+    <message>
+        <source>The links to %1 are slow, and there is no majority without them.</source>
+        <translation>到 %1 的链路很慢，而没有它们就没有多数派。</translation>
+    </message>
+    <message>
+        <source>Messages between %3 and %2 now take %1 ms.</source>
+        <translation>%3 和 %2 之间的消息现在需要 %1 ms。</translation>
+    </message>
+    <message>
+        <source>Neither of them can commit, or elect a leader.</source>
+        <translation>两边都无法提交，也选不出领导者。</translation>
+    </message>
+    <message>
+        <source>%1 has not heard of the new term, and gives up the transfer.</source>
+        <translation>%1 还没听说新的任期，放弃了转移。</translation>
+    </message>
+    <message>
+        <source>An operator asks %1 to transfer its leadership to %2.</source>
+        <translation>运维人员要求 %1 把领导权转移给 %2。</translation>
     </message>
 </context>
 </TS>

@@ -179,7 +179,7 @@ static raft::Text textOfFailedAttempts(const raft::BranchHistory& history, raft:
          each = history.previous(*each, {raft::mark::kElection})) {
         const raft::ServerId id = history.record(*each).server;
         if (const raft::Cluster then = history.stateAfter(*each + 1);
-            then.findHost(id) && !isHopeless(then, then.server(id)))
+            then.findHost(id) && raft::story::reachesMajority(then, id, raft::MessageKind::requestVote))
             candidates.insert(id);
     }
     if (candidates.empty())
