@@ -354,7 +354,7 @@ void Details::tellFirsts(const Telling& telling) {
                 !telling.reason(Reason::entriesAppended))
                 tellOnce(each.reason, each.text);
         }
-        if (because.reason == Reason::entriesAppended && !std::ranges::contains(told_, because.reason)) {
+        if (request && because.reason == Reason::entriesAppended && !std::ranges::contains(told_, because.reason)) {
             if (Text wait = diskWaitText(telling); !wait.empty()) {
                 told_.push_back(because.reason);
                 telling.tell(StoryKind::detail, std::move(wait), {telling.host->id()}, commandsIn(*message));

@@ -248,6 +248,22 @@ static bool needsItsAsides(const StoryStep& step) {
            std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal);
 }
 
+static Text shortActionOf(const StoryStep& step) {
+    Text text = firstSentenceOf(step.text);
+    // The logs show these entries, so they need a word. So does an action that changes nothing after all.
+    for (const Text& each : step.text.next) {
+        if (tellsUncounted(each) || (isMajorityThePoint(step.text) && tellsMajorityKept(each)) ||
+            each.source == kTooFewBeforeChange || each.source == kOthersCanElectNow || each.source == kBackInTime ||
+            each.source == kBackTooLate || each.source == kIsStillCutOff || each.source == kFirstLearner ||
+            each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer ||
+            each.source == kHeldUnknown || each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm ||
+            each.source == kOneRejoins || each.source == kSeveralRejoin || each.source == kIsOnlyLearner ||
+            each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware)
+            addSentences(text, each);
+    }
+    return text;
+}
+
 Text shortestTextOf(const StoryStep& step) {
     if (step.text.source == kTimesOutAndDeposes)
         return shortestTextOf(forVideo(step));
@@ -307,18 +323,7 @@ Text shortestTextOf(const StoryStep& step) {
                            step.commands.front().index > 0;
     if (step.kind != Kind::action && !isSending)
         return {};
-    // The logs show these entries, so they need a word. So does an action that changes nothing after all.
-    for (const Text& each : step.text.next) {
-        if (tellsUncounted(each) || (isMajorityThePoint(step.text) && tellsMajorityKept(each)) ||
-            each.source == kTooFewBeforeChange || each.source == kOthersCanElectNow || each.source == kBackInTime ||
-            each.source == kBackTooLate || each.source == kIsStillCutOff || each.source == kFirstLearner ||
-            each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer ||
-            each.source == kHeldUnknown || each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm ||
-            each.source == kOneRejoins || each.source == kSeveralRejoin || each.source == kIsOnlyLearner ||
-            each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware)
-            addSentences(text, each);
-    }
-    return text;
+    return shortActionOf(step);
 }
 
 /// What is said in run after run, and what the picture shows anyway.

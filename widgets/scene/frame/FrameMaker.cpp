@@ -573,7 +573,7 @@ static void addNextHeartbeats(const raft::Cluster& cluster, std::vector<FigureAr
     }
 }
 
-/// A message that somebody has delayed would seem to be gone until it arrives. It may share its line with another.
+/// A message that somebody has delayed would seem to be gone until it arrives.
 static void addDelayedMessages(const Frame& frame, std::vector<FigureArrow>& arrows) {
     for (const std::uint64_t id : frame.delayed) {
         const auto isDrawn = [id](const FigureArrow& each) { return each.message.id == id; };

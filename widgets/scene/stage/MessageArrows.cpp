@@ -230,6 +230,7 @@ std::vector<DrawnMessage> placeOnArrows(const std::vector<DrawnArrow>& arrows, c
         // Its place tells whether it has arrived.
         if (arrow.fact->isDelayed)
             std::ranges::sort(parts, {}, [&arrow](double part) { return std::abs(part - arrow.fact->part); });
+        tries.reserve(parts.size() + 1);
         for (const double part : parts)
             tries.push_back(glyphOnArrow(arrow, part * lengthOfArrow(arrow.line), layout));
         // A lane that ends at the partition next to its sender has no upright part to speak of.
