@@ -32676,7 +32676,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Also wird der Befehl zweimal ausgeführt.</translation>
     </message>
     <message>
-        <source>Without a client session, %1 takes it for a new command.</source>
+        <source>Without a client session, %1 treats it as a new command.</source>
         <translation>Ohne Sitzung des Clients hält %1 ihn für einen neuen Befehl.</translation>
     </message>
     <message>

@@ -32644,7 +32644,7 @@ Click to go to the event that wrote it.</source>
         <translation>所以这条命令被执行了两次。</translation>
     </message>
     <message>
-        <source>Without a client session, %1 takes it for a new command.</source>
+        <source>Without a client session, %1 treats it as a new command.</source>
         <translation>没有客户端会话，%1 把它当作一条新命令。</translation>
     </message>
     <message>

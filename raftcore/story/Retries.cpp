@@ -25,7 +25,7 @@ bool isRetry(const Cluster& cluster, const Command& command) {
 
 Text arrivalOfRetry(const Telling& telling) {
     Text text(kIsRetry);
-    addSentences(text, {QT_TRANSLATE_NOOP("text", "Without a client session, %1 takes it for a new command."),
+    addSentences(text, {QT_TRANSLATE_NOOP("text", "Without a client session, %1 treats it as a new command."),
                         {telling.name()}});
     return text;
 }

@@ -111,8 +111,7 @@ std::size_t mostPanelsOf(ExportSource& source, raft::BranchId branch) {
     const bool hasLongValues = source.isAboutValues() && widthOfLogs(end) > 2 * kMostPanels;
     if (end.hosts().size() >= 5 && (hasLongValues || std::ranges::any_of(end.hosts(), hasLongChange)))
         return kMostPanels - 2;
-    // Without entries, the panels are rings, which are higher than rows.
-    const bool isShort = widthOfLogs(end) > 0 && widthOfLogs(end) <= (end.hosts().size() <= 3 ? 4U : 2U);
+    const bool isShort = widthOfLogs(end) <= (end.hosts().size() <= 3 ? 4U : 2U);
     return kMostPanels + (sizeOfScene(source, branch) > 1 && isShort ? 2 : 0);
 }
 
