@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <array>
-#include <ranges>
 
 namespace raft::story {
 namespace {
@@ -285,7 +284,7 @@ Steps withBothWaysAsOne(const Steps& steps) {
         const StoryStep& last = run.back();
         return run.size() == 1 && last.text.source == kLinkTakes && next.text.source == kLinkTakes &&
                next.time == last.time && next.text.arguments.front() == last.text.arguments.front() &&
-               std::ranges::equal(next.servers, last.servers | std::views::reverse);
+               std::equal(next.servers.begin(), next.servers.end(), last.servers.rbegin(), last.servers.rend());
     };
     return mergedRuns(steps, continues, [](StepRun run) {
         StoryStep both = run.back();
