@@ -236,7 +236,7 @@ struct Frame {
     } victory{};
     /// In a story, the commitIndex that each stopped server had when it stopped.
     std::map<raft::ServerId, raft::Index> lastCommitIndexes{};
-    /// In a story, the ids of the messages in flight that somebody has delayed.
+    /// In a story, the ids of the messages that somebody has delayed so far. They may have arrived since.
     std::vector<std::uint64_t> delayed{};
     /// In a recording, the server whose commitIndex the last event has raised; otherwise 0.
     raft::ServerId committer = 0;

@@ -32,13 +32,10 @@ public:
     void addVictory(Frame& frame) const;
     /// Adds what the stopped servers of the shown branch last knew to be committed.
     void addLastCommitIndexes(Frame& frame) const;
-    /// Adds which of the messages in flight on the shown branch somebody has delayed.
+    /// Adds which messages of the shown branch somebody has delayed so far.
     void addDelays(Frame& frame) const;
-    /// Makes a frame of the shown branch a figure, with at most one arrow from one server to another.
-    void addArrows(Frame& frame, Arrows which) const;
 
 private:
-    [[nodiscard]] std::vector<FigureArrow> arrowsOfLastEvent(const raft::Cluster& cluster) const;
     [[nodiscard]] Frame withPast(const raft::Cluster& cluster, raft::BranchId branch) const;
     void addPast(Frame& frame, raft::BranchId branch, const raft::EventRecord& record, double age) const;
 

@@ -6,6 +6,7 @@
 #include "widgets/scene/overtime/SpaceTime.h"
 #include "widgets/scene/panels/ClientNotes.h"
 #include "widgets/scene/panels/Sentence.h"
+#include "widgets/scene/sheet/FigureArrows.h"
 #include "widgets/scene/sheet/SheetLogs.h"
 #include "widgets/scene/sheet/SheetParts.h"
 #include "widgets/scene/stage/MessageKey.h"
@@ -143,7 +144,7 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     state_ = state;
     leaveOut(*frame_);
     if (state.arrows)
-        frames_.addArrows(*frame_, *state.arrows);
+        addArrows(*frame_, *state.arrows, timeline_.history(), book_);
     commands_ = mentionedCommands(look);
     const SheetNeeds needs = look.slide ? SheetNeeds() : this->needs(look, *frame_);
     look.size = roomFor(look, needs);
