@@ -193,13 +193,11 @@ static void drawConfigurationSign(Sketch& sketch, const Rect& cell, bool isJoint
 }
 
 void drawEntrySign(Sketch& sketch, Point center, double radius, EntrySign sign) {
-    const Theme& theme = sketch.theme();
-    const Color color = sign == EntrySign::unwritten ? theme.ink : theme.danger;
-    sketch.disc(center, radius, theme.stage, {color, radius / 8, {}});
     if (sign == EntrySign::unwritten)
-        sketch.hourglass(center, 0.58 * radius, color);
-    else
-        sketch.cross(center, 0.4 * radius, {color, radius / 4, {}});
+        return sketch.hourglass(center, radius);
+    const Theme& theme = sketch.theme();
+    sketch.disc(center, radius, theme.stage, {theme.danger, radius / 8, {}});
+    sketch.cross(center, 0.4 * radius, {theme.danger, radius / 4, {}});
 }
 
 void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::string_view command, CellFonts fonts) {

@@ -77,7 +77,7 @@ public:
     void lostMessage(const Rect& place) const {
         sketch_.cross(place.center(), 8 * unit_, {sketch_.theme().danger, 3.4 * unit_, {}});
     }
-    void delayedMessage(const Rect& place) const { drawDelaySign(sketch_, place.center(), 10 * unit_); }
+    void delayedMessage(const Rect& place) const { sketch_.hourglass(place.center(), 10 * unit_); }
     void unwritten(const Rect& place) const {
         drawEntrySign(sketch_, place.center(), 10 * unit_, EntrySign::unwritten);
     }

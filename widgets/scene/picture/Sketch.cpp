@@ -72,7 +72,10 @@ void Sketch::tick(Point center, double reach, Stroke stroke) {
         stroke);
 }
 
-void Sketch::hourglass(Point center, double reach, Color color) {
+void Sketch::hourglass(Point center, double radius) {
+    const Color color = theme().ink;
+    disc(center, radius, theme().stage, {color, radius / 8, {}});
+    const double reach = 0.58 * radius;
     const Stroke glass{color, reach / 4, {}};
     const double half = 0.7 * reach;
     polygon({center + Point{-half, -reach}, center + Point{half, -reach}, center}, {}, glass);

@@ -42,8 +42,8 @@ public:
     void cross(Point center, double reach, Stroke stroke);
     /// A tick that extends `reach` to each side.
     void tick(Point center, double reach, Stroke stroke);
-    /// An hourglass that extends `reach` up and down.
-    void hourglass(Point center, double reach, Color color);
+    /// An hourglass on a disc, for something that takes longer than usual.
+    void hourglass(Point center, double radius);
 
     /// Everything in another picture, with its upper left corner at `corner` and without its ids.
     void picture(const Picture& picture, Point corner);

@@ -102,10 +102,13 @@ static bool arrivesInVain(const raft::BranchHistory& history, raft::EventIndex e
         return false;
     const raft::Message& message = *flight->message;
     const bool isLate = flight->due - flight->sent > before.linkTiming(message.from, message.to).latency.high;
-    return (isLate || (message.kind() == raft::MessageKind::appendEntries && !message.isHeartbeat())) &&
-           (history.record(events - 1).marks & raft::mark::kCommit) == 0 && before.findHost(message.to) &&
-           before.server(message.to).role == history.stateAfter(events).server(message.to).role &&
-           before.server(message.to).persistent == history.stateAfter(events).server(message.to).persistent;
+    const bool hasEntries = message.kind() == raft::MessageKind::appendEntries && !message.isHeartbeat();
+    if ((!isLate && !hasEntries) || (history.record(events - 1).marks & raft::mark::kCommit) != 0 ||
+        !before.findHost(message.to))
+        return false;
+    const raft::Cluster after = history.stateAfter(events);
+    return before.server(message.to).role == after.server(message.to).role &&
+           before.server(message.to).persistent == after.server(message.to).persistent;
 }
 
 void FrameWriter::play(const Beat& beat, double speed) {

@@ -198,12 +198,7 @@ double glyphReach(const MessageFact& message, double height) { return plainReach
 void drawMessage(Sketch& sketch, const MessageFact& message, const MessagePose& pose) {
     Turned(sketch, message, pose).draw();
     if (message.isDelayed)
-        drawDelaySign(sketch, pose.center + Point{-0.5, -0.6} * pose.height, 0.36 * pose.height);
-}
-
-void drawDelaySign(Sketch& sketch, Point center, double radius) {
-    sketch.disc(center, radius, sketch.theme().stage, {sketch.theme().ink, radius / 8, {}});
-    sketch.hourglass(center, 0.58 * radius, sketch.theme().ink);
+        sketch.hourglass(pose.center + Point{-0.5, -0.6} * pose.height, 0.36 * pose.height);
 }
 
 } // namespace scene

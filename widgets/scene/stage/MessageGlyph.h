@@ -27,7 +27,5 @@ struct MessagePose {
 };
 
 void drawMessage(Sketch& sketch, const MessageFact& message, const MessagePose& pose);
-/// Draws the clock that a delayed message carries.
-void drawDelaySign(Sketch& sketch, Point center, double radius);
 
 } // namespace scene

@@ -94,7 +94,7 @@ void MessageKey::draw(Sketch& sketch, const Rect& place) const {
         else if (item.sample.isLost)
             sketch.cross(center, 0.25 * glyph_, {sketch.theme().danger, 0.12 * glyph_, {}});
         else if (item.sample.isDelayed)
-            drawDelaySign(sketch, center, 0.36 * glyph_);
+            sketch.hourglass(center, 0.36 * glyph_);
         else
             drawMessage(sketch, item.sample, {center, 0, glyph_, font_.size, glyph_});
         sketch.centeredText(left + Point{kKeySample * glyph_, 0}, item.name, font_, sketch.theme().soft, Anchor::left);
