@@ -26,6 +26,8 @@ class LocalClock {
 public:
     /// Its speed, in millionths of logical time.
     [[nodiscard]] std::uint32_t speed() const { return speed_; }
+    /// The sum of its jumps since its speed was last set. Only pictures need that, so it is no part of the hash.
+    [[nodiscard]] Time jumped() const { return jumped_; }
     /// What it shows at a logical time, in microseconds; `time` is not before the last `set`.
     [[nodiscard]] Time at(Time time) const { return shown_ + scaled(time - since_, speed_, kTrueSpeed); }
     /// How much logical time passes while the clock advances by `local` microseconds, rounded up: a timer never runs
@@ -40,6 +42,7 @@ public:
         shown_ = at(time) + jump;
         since_ = time;
         speed_ = speed;
+        jumped_ = jump == 0 ? 0 : jumped_ + jump;
     }
 
     bool operator==(const LocalClock&) const = default;
@@ -56,6 +59,7 @@ private:
     std::uint32_t speed_ = kTrueSpeed;
     Time shown_ = 0;
     Time since_ = 0;
+    Time jumped_ = 0;
 };
 
 } // namespace raft

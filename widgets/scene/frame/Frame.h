@@ -192,6 +192,8 @@ enum class Arrows : std::uint8_t {
 struct FigureArrow {
     raft::InFlight message;
     bool isLost = false;
+    /// It is still on its way, and must not seem to have arrived.
+    bool isPending = false;
 };
 
 /// One moment to show.

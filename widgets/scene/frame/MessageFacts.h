@@ -50,6 +50,8 @@ struct MessageFact {
     bool isVote = false;
     /// In a figure, whether its arrow ends in a cross.
     bool isLost = false;
+    /// In a figure, whether its line is dotted and has no head, since it has not arrived.
+    bool isPending = false;
     /// Its link is cut in its direction only. If it is lost, the sign of that cut takes the place of the cross.
     bool meetsOneWayCut = false;
     /// In a video, how far it has come towards the broken link that loses it in no time, from 0 to 1.

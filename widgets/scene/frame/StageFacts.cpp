@@ -194,6 +194,8 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
         fact.timer = TimerKind::none;
     readTail(host, frame, fact);
     fact.clockSpeed = host.clock.speed();
+    // In the window, a badge is a condition that the user can end.
+    fact.clockJump = frame.options.presentation || frame.options.isRecording ? host.clock.jumped() : 0;
     fact.priority = frame.cluster.options().electionPriority ? host.server.priority() : 0;
     fact.disk = {host.diskState == raft::DiskState::full, slowWrite(frame.cluster, host)};
     if ((frame.options.showKeys || frame.options.lesson.showsValues) && !host.stopped)
@@ -227,8 +229,9 @@ void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
         for (const FigureArrow& arrow : *frame.arrows) {
             MessageFact& fact = add(arrow.message, arrow.message.since);
             fact.isLost = arrow.isLost;
+            fact.isPending = arrow.isPending;
             if (fact.isDelayed)
-                fact.part = frame.cluster.findMessage(fact.id) ? 0 : 1;
+                fact.part = fact.isPending ? 0 : 1;
         }
         return;
     }

@@ -145,6 +145,8 @@ struct ServerFact {
     raft::Term snapshotTerm = 0;
     /// The speed of its clock, in millionths of logical time.
     std::uint32_t clockSpeed = raft::kTrueSpeed;
+    /// How far its clock has jumped, in microseconds; negative for a jump back.
+    raft::Time clockJump = 0;
     /// Its priority in elections; 0 unless priorities count.
     std::uint32_t priority = 0;
     DiskFact disk{};

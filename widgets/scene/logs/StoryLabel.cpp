@@ -5,13 +5,13 @@
 
 namespace scene {
 
-/// The voters before the change that the configuration at this index ends. Empty if the log does not tell.
-static raft::ServerSet votersBefore(const raft::Log& log, raft::Index index) {
+/// The configuration before the one at this index; null if the log does not tell.
+static const raft::Configuration* configurationBefore(const raft::Log& log, raft::Index index) {
     for (raft::Index earlier = index - 1; log.has(earlier); --earlier) {
         if (const raft::Configuration* before = log.at(earlier).configuration())
-            return before->outgoing.empty() ? before->voters : before->outgoing;
+            return before;
     }
-    return {};
+    return nullptr;
 }
 
 static std::string labelOfConfiguration(const raft::Cluster& cluster, const raft::Log& log, raft::Index index) {
@@ -19,10 +19,14 @@ static std::string labelOfConfiguration(const raft::Cluster& cluster, const raft
     // The story has no other word for it.
     if (!members.outgoing.empty())
         return "joint";
-    const raft::ServerSet before = votersBefore(log, index);
-    const raft::ServerSet added = members.voters.without(before);
-    const raft::ServerSet gone = before.without(members.voters);
-    if (before.empty() || added.size() > 1 || gone.size() > 1)
+    const raft::Configuration* before = configurationBefore(log, index);
+    if (!before)
+        return {};
+    const raft::ServerSet& voters = before->outgoing.empty() ? before->voters : before->outgoing;
+    const raft::ServerSet added = members.voters.without(voters);
+    const raft::ServerSet gone =
+        voters == members.voters ? before->learners.without(members.members()) : voters.without(members.voters);
+    if (added.size() > 1 || gone.size() > 1)
         return {};
     return (gone.empty() ? "" : "−" + cluster.nameOf(*gone.begin())) +
            (added.empty() ? "" : "+" + cluster.nameOf(*added.begin()));

@@ -33,7 +33,7 @@ const std::vector<FigureItem> kFigureSamples{
     {&Samples::learner, QT_TRANSLATE_NOOP("text", "learner, without a vote")},
     {&Samples::removed, QT_TRANSLATE_NOOP("text", "not a member"), 24},
     {&Samples::witness, QT_TRANSLATE_NOOP("text", "where a guarantee is broken"), 24},
-    {Badge{BadgeKind::clock, {}}, QT_TRANSLATE_NOOP("text", "speed of the clock")},
+    {Badge{BadgeKind::clock, {}}, QT_TRANSLATE_NOOP("text", "wrong clock: its speed, or its jump")},
     {Badge{BadgeKind::slowDisk, {}}, QT_TRANSLATE_NOOP("text", "slow disk")},
     {Badge{BadgeKind::fullDisk, {}}, QT_TRANSLATE_NOOP("text", "full disk")},
     {Badge{BadgeKind::blocked, {}}, QT_TRANSLATE_NOOP("text", "blocked messages")},
@@ -234,7 +234,7 @@ Picture legendOf(const LegendMarks& marks, const Canvas& canvas) {
         next.x += width + kBetweenItems;
     }
     const std::string note = canvas.words.say(
-        QT_TRANSLATE_NOOP("text", "Colours are terms, and so is a bold number at a server or in an entry."));
+        QT_TRANSLATE_NOOP("text", "Each term has its colour. The bold number at a server or in an entry is its term."));
     const double bottom =
         sketch.lines({kEdge, next.y + kLine}, wrapped(canvas.measure, note, font, canvas.size.width - 2 * kEdge, 4),
                      font, canvas.theme.ink, 17, 15);

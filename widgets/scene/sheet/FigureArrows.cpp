@@ -429,6 +429,31 @@ static void addDelayedMessages(const Frame& frame, std::vector<FigureArrow>& arr
     }
 }
 
+/// A head would say that a message has arrived, although somebody has delayed it, or is about to drop it.
+static void markPending(const Frame& frame, const raft::BranchHistory& history, EventBook& book,
+                        std::vector<FigureArrow>& arrows) {
+    std::vector<std::uint64_t> heldUp = frame.delayed;
+    const raft::EventIndex now = frame.cluster.eventCount();
+    const raft::EventIndex end = std::min(history.known(), now + kMostEventsSearched);
+    for (raft::EventIndex event = now; event < end; ++event) {
+        if (const raft::PlacedAction* placed = history.actionAt(event);
+            placed && placed->action.is<raft::action::Drop>() && book.at(event).event.message)
+            heldUp.push_back(book.at(event).event.message->id);
+    }
+    for (FigureArrow& each : arrows)
+        each.isPending = std::ranges::contains(heldUp, each.message.id) && frame.cluster.findMessage(each.message.id);
+}
+
+/// That a stopped server misses what a leader sends again is no news. Its cross would compete with the one that is.
+static void dropRepeatsToStopped(const raft::Cluster& cluster, std::vector<FigureArrow>& arrows) {
+    if (std::ranges::all_of(arrows, &FigureArrow::isLost))
+        return;
+    std::erase_if(arrows, [&cluster](const FigureArrow& each) {
+        const raft::Host* receiver = cluster.findHost(each.message.message->to);
+        return each.isLost && receiver && receiver->stopped;
+    });
+}
+
 void addArrows(Frame& frame, Arrows which, const raft::BranchHistory& history, EventBook& book) {
     std::vector<FigureArrow> wanted;
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
@@ -466,6 +491,10 @@ void addArrows(Frame& frame, Arrows which, const raft::BranchHistory& history, E
         wanted.push_back(FigureArrow(wanted.front()));
     if (which == Arrows::ofLastEvent)
         addDelayedMessages(frame, wanted);
+    if (frame.options.isOfStory && events > 0 && history.record(events - 1).kind == raft::EventKind::heartbeat)
+        dropRepeatsToStopped(frame.cluster, wanted);
+    if (frame.options.isOfStory)
+        markPending(frame, history, book, wanted);
     frame.arrows = std::move(wanted);
     frame.losses.clear();
 }

@@ -24,6 +24,12 @@ std::string speedWords(std::uint32_t speed, const Words& words) {
     return "×" + words.figure(raft::speedText(speed));
 }
 
+/// "+400 ms", "−50 ms".
+std::string jumpWords(raft::Time jump, const Words& words) {
+    return (jump < 0 ? "−" : "+") +
+           words.say({QT_TRANSLATE_NOOP("text", "%1 ms"), {raft::asFigure(raft::milliseconds(std::abs(jump)))}});
+}
+
 /// What is blocked: one kind of message, or a direction.
 std::string blockedWords(const ServerFact& fact, const Words& words) {
     if (!fact.blockedKind.empty())
@@ -119,11 +125,12 @@ std::vector<Badge> badgesOf(const ServerFact& fact, const Words& words) {
     std::vector<Badge> badges;
     if (fact.clockSpeed != raft::kTrueSpeed)
         badges.push_back({BadgeKind::clock, speedWords(fact.clockSpeed, words)});
+    else if (fact.clockJump != 0)
+        badges.push_back({BadgeKind::clock, jumpWords(fact.clockJump, words)});
     if (fact.disk.full)
         badges.push_back({BadgeKind::fullDisk, words.say(QT_TRANSLATE_NOOP("text", "full"))});
     else if (fact.disk.slow > 0)
-        badges.push_back({BadgeKind::slowDisk, "≤ " + words.say({QT_TRANSLATE_NOOP("text", "%1 ms"),
-                                                                 {raft::milliseconds(fact.disk.slow)}})});
+        badges.push_back({BadgeKind::slowDisk, words.say(QT_TRANSLATE_NOOP("text", "slow"))});
     // A stopped server sends and receives nothing anyway.
     if ((fact.blockedOut || fact.blockedIn) && fact.health != Health::stopped)
         badges.push_back({BadgeKind::blocked, blockedWords(fact, words)});

@@ -13,7 +13,7 @@ namespace scene {
 
 /// The conditions that have a sign.
 enum class BadgeKind : std::uint8_t {
-    clock,    ///< its clock runs slower or faster than logical time
+    clock,    ///< its clock runs slower or faster than logical time, or has jumped
     slowDisk, ///< its writes are slow
     fullDisk, ///< it cannot store anything more
     blocked,  ///< messages that it sends or receives are blocked

@@ -301,8 +301,7 @@ void drawArrows(Sketch& sketch, const std::vector<DrawnArrow>& arrows, const Sta
         const Color color = theme.term(fact->isClients ? 0 : fact->term).line;
         const Point tip = line.back();
         sketch.show(linkId(fact->from, fact->to));
-        // A head would say that it has arrived.
-        if (fact->isDelayed && fact->part < 1 && !fact->isLost) {
+        if (fact->isPending && !fact->isLost) {
             sketch.polyline(line, {color, width, {width, 2.5 * width}});
             continue;
         }

@@ -25,6 +25,10 @@ namespace scene {
 
 namespace {
 
+bool countsForMajority(const ServerFact& fact) {
+    return fact.health == Health::running && fact.membership != Membership::learner;
+}
+
 class RowsPainter : LogPainter {
 public:
     RowsPainter(const StageFacts& facts, const ShownLogs& logs, const Frame& frame, const StageLayout& layout,
@@ -563,6 +567,14 @@ private:
                    {left, y - 3 - height, right - left, height}, y);
     }
 
+    /// Both labels stand below the lower side. With the names of its servers, that of the upper one seems misplaced.
+    [[nodiscard]] bool namesSidesByPlace() const {
+        return frame_.options.isOfStory && facts_.sides.size() == 2 && partsLanes() &&
+               std::ranges::none_of(facts_.servers, [this](const ServerFact& each) {
+                   return facts_.sides[facts_.sideOf(each.id)].decides && !countsForMajority(each);
+               });
+    }
+
     /// A text for each side of a partition. If three or more have too little room, only the majority is named.
     [[nodiscard]] std::vector<std::string> wordsOfSides() const {
         const Words& words = canvas_.words;
@@ -574,14 +586,15 @@ private:
         for (std::size_t side = 0; side < facts_.sides.size(); ++side) {
             const auto [name, numbers] = sideWords(facts_, side, words);
             std::vector<raft::ServerId> named = facts_.sides[side].servers;
-            // A learner or a server that is down is no part of a majority.
             if (facts_.sides[side].decides)
-                std::erase_if(named, [this](raft::ServerId id) {
-                    return facts_.find(id)->health != Health::running ||
-                           facts_.find(id)->membership == Membership::learner;
-                });
-            const std::string who = elided(canvas_.measure, namesOn(named, facts_), plain_,
-                                           std::max(rows_.foot.width / 4, 7 * plain_.size));
+                std::erase_if(named, [this](raft::ServerId id) { return !countsForMajority(*facts_.find(id)); });
+            const std::string who = namesSidesByPlace()
+                                        ? words.say(side == facts_.sideOf(facts_.servers.front().id)
+                                                        //: The upper side of a partition, as in "top: majority"
+                                                        ? QT_TRANSLATE_NOOP("text", "top")
+                                                        : QT_TRANSLATE_NOOP("text", "bottom"))
+                                        : elided(canvas_.measure, namesOn(named, facts_), plain_,
+                                                 std::max(rows_.foot.width / 4, 7 * plain_.size));
             // Beside the names of a majority of the servers, "no majority" alone would look false.
             const std::string& brief = !facts_.sides[side].decides && facts_.sides[side].couldDecide ? numbers : name;
             texts.push_back(
@@ -610,8 +623,9 @@ private:
             add({Subject::defect, 0, 0, raft::kDefectTexts}, "× " + defectWords(each, words), Weight::semiBold,
                 theme_.danger);
         const std::vector<std::string> sides = wordsOfSides();
-        // In a story, the first words are taken for a label of the row above them.
-        const std::size_t first = frame_.options.isOfStory ? facts_.sideOf(facts_.servers.back().id) : 0;
+        // In a story, the first names are taken for a label of the row above them.
+        const ServerFact& labelledFirst = namesSidesByPlace() ? facts_.servers.front() : facts_.servers.back();
+        const std::size_t first = frame_.options.isOfStory ? facts_.sideOf(labelledFirst.id) : 0;
         for (std::size_t i = 0; i < sides.size(); ++i) {
             const std::size_t side = (first + i) % sides.size();
             add({Subject::side, 0, 0, side}, sides[side], Weight::semiBold, theme_.ink);

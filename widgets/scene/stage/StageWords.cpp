@@ -676,6 +676,8 @@ std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number
                 side.running == 0
                     ? words.say(QT_TRANSLATE_NOOP("text", "none running here"))
                     : words.say({QT_TRANSLATE_NOOP("text", "only %1 running"), {std::to_string(side.running)}})};
+    if (side.voters == 0 && side.outgoing == 0)
+        return {words.say(QT_TRANSLATE_NOOP("text", "cut off")), words.say(QT_TRANSLATE_NOOP("text", "no voter"))};
     const bool isMinority = side.voters * 2 < side.all && side.outgoing * 2 <= side.allOutgoing;
     return {words.say(isMinority ? QT_TRANSLATE_NOOP("text", "minority") : QT_TRANSLATE_NOOP("text", "no majority")),
             count};
