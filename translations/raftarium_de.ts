@@ -30424,10 +30424,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Timer, der von Hand abläuft</translation>
     </message>
     <message>
-        <source>speed of the clock</source>
-        <translation>Tempo der Uhr</translation>
-    </message>
-    <message>
         <source>slow disk</source>
         <translation>langsame Platte</translation>
     </message>
@@ -31599,10 +31595,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Uhr von %1 springt %2 ms vor, deshalb laufen seine Timer zu früh ab.</translation>
     </message>
     <message>
-        <source>%1 gets entries that it already has, and does not append them again.</source>
-        <translation>%1 bekommt Einträge, die er schon hat, und hängt sie nicht noch einmal an.</translation>
-    </message>
-    <message>
         <source>%1 asks in a pre-vote whether it could win, and keeps its term meanwhile.</source>
         <translation>%1 fragt, ob er gewinnen könnte (PreVote), und behält solange seinen Term.</translation>
     </message>
@@ -32447,10 +32439,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>hat gerade begonnen</translation>
     </message>
     <message>
-        <source>Colours are terms, and so is a bold number at a server or in an entry.</source>
-        <translation>Farben sind Terms, ebenso eine fette Zahl an einem Server oder in einem Eintrag.</translation>
-    </message>
-    <message>
         <source>%2 finds out what %1 lacks, and sends it.</source>
         <translation>%2 findet heraus, was bei %1 fehlt, und schickt es.</translation>
     </message>
@@ -32762,6 +32750,90 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>An operator asks %1 to transfer its leadership to %2.</source>
         <translation>Ein Betreiber fordert %1 zur Übergabe an %2 auf.</translation>
+    </message>
+    <message>
+        <source>%1 goes down, and loses all that was on its disk.</source>
+        <translation>%1 fällt aus und verliert alles, was auf seiner Platte war.</translation>
+    </message>
+    <message>
+        <source>%1 gets %3 again, and stores nothing twice.</source>
+        <translation>%1 bekommt %3 noch einmal und speichert nichts doppelt.</translation>
+    </message>
+    <message>
+        <source>the same entries</source>
+        <translation>dieselben Einträge</translation>
+    </message>
+    <message>
+        <source>The delayed message from %2 is lost, because %1 is down.</source>
+        <translation>Die verzögerte Nachricht von %2 geht verloren, weil %1 ausgefallen ist.</translation>
+    </message>
+    <message>
+        <source>The delayed message from %2 does not get through to %1.</source>
+        <translation>Die verzögerte Nachricht von %2 kommt nicht zu %1 durch.</translation>
+    </message>
+    <message>
+        <source>It cannot win, because its log is out of date.</source>
+        <translation>Er kann nicht gewinnen, weil sein Log veraltet ist.</translation>
+    </message>
+    <message>
+        <source>%1 still hold %2, which the leader does not have.</source>
+        <translation>%1 haben noch %2, das dem Leader fehlt.</translation>
+    </message>
+    <message>
+        <source>The higher term %2 of %3 has made %1 step down.</source>
+        <translation>Wegen des höheren Terms %2 von %3 ist %1 zurückgetreten.</translation>
+    </message>
+    <message>
+        <source>With CheckQuorum, %1 has stepped down for lack of answers.</source>
+        <translation>Mit CheckQuorum ist %1 zurückgetreten, weil Antworten ausblieben.</translation>
+    </message>
+    <message>
+        <source>%1 has had to step down.</source>
+        <translation>%1 musste zurücktreten.</translation>
+    </message>
+    <message>
+        <source>The learner %2 has not caught up in time, so %1 gives up the change.</source>
+        <translation>Der Learner %2 hat nicht rechtzeitig aufgeholt, also gibt %1 die Änderung auf.</translation>
+    </message>
+    <message>
+        <source>The learners %2 have not caught up in time, so %1 gives up the change.</source>
+        <translation>Die Learner %2 haben nicht rechtzeitig aufgeholt, also gibt %1 die Änderung auf.</translation>
+    </message>
+    <message>
+        <source>From now on, a commit needs both %1.</source>
+        <translation>Von nun an braucht ein Commit beide: %1.</translation>
+    </message>
+    <message>
+        <source>%1 is not a member, and can no longer disturb the leader.</source>
+        <translation>%1 ist kein Mitglied und kann den Leader nicht mehr stören.</translation>
+    </message>
+    <message>
+        <source>Failed elections have raised the terms as far as %1.</source>
+        <translation>Gescheiterte Wahlen haben die Terms bis auf %1 erhöht.</translation>
+    </message>
+    <message>
+        <source>wrong clock: its speed, or its jump</source>
+        <translation>falsche Uhr: ihr Tempo oder ihr Sprung</translation>
+    </message>
+    <message>
+        <source>Each term has its colour. The bold number at a server or in an entry is its term.</source>
+        <translation>Jeder Term hat seine Farbe. Die fette Zahl an einem Server oder in einem Eintrag ist sein Term.</translation>
+    </message>
+    <message>
+        <source>top</source>
+        <translation>oben</translation>
+    </message>
+    <message>
+        <source>bottom</source>
+        <translation>unten</translation>
+    </message>
+    <message>
+        <source>cut off</source>
+        <translation>abgeschnitten</translation>
+    </message>
+    <message>
+        <source>no voter</source>
+        <translation>keine Stimme</translation>
     </message>
 </context>
 </TS>

@@ -30392,10 +30392,6 @@ Click to go to the event that wrote it.</source>
         <translation>手动触发的计时器</translation>
     </message>
     <message>
-        <source>speed of the clock</source>
-        <translation>时钟的快慢</translation>
-    </message>
-    <message>
         <source>slow disk</source>
         <translation>慢速磁盘</translation>
     </message>
@@ -31567,10 +31563,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 的时钟向前跳了 %2 ms，所以它的计时器会提前到期。</translation>
     </message>
     <message>
-        <source>%1 gets entries that it already has, and does not append them again.</source>
-        <translation>%1 收到已有的条目，不会再次追加。</translation>
-    </message>
-    <message>
         <source>%1 asks in a pre-vote whether it could win, and keeps its term meanwhile.</source>
         <translation>%1 通过预投票询问自己能否当选，任期暂时不变。</translation>
     </message>
@@ -32415,10 +32407,6 @@ Click to go to the event that wrote it.</source>
         <translation>刚刚开始</translation>
     </message>
     <message>
-        <source>Colours are terms, and so is a bold number at a server or in an entry.</source>
-        <translation>颜色表示任期，服务器旁或条目中的粗体数字也是。</translation>
-    </message>
-    <message>
         <source>%2 finds out what %1 lacks, and sends it.</source>
         <translation>%2 查明 %1 缺少的内容，并发给它。</translation>
     </message>
@@ -32730,6 +32718,90 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>An operator asks %1 to transfer its leadership to %2.</source>
         <translation>运维人员要求 %1 把领导权转移给 %2。</translation>
+    </message>
+    <message>
+        <source>%1 goes down, and loses all that was on its disk.</source>
+        <translation>%1 停机，并丢失了磁盘上的全部内容。</translation>
+    </message>
+    <message>
+        <source>%1 gets %3 again, and stores nothing twice.</source>
+        <translation>%1 再次收到 %3，但不会重复存储。</translation>
+    </message>
+    <message>
+        <source>the same entries</source>
+        <translation>相同的条目</translation>
+    </message>
+    <message>
+        <source>The delayed message from %2 is lost, because %1 is down.</source>
+        <translation>%2 那条被延迟的消息丢失了，因为 %1 已停机。</translation>
+    </message>
+    <message>
+        <source>The delayed message from %2 does not get through to %1.</source>
+        <translation>%2 那条被延迟的消息没能到达 %1。</translation>
+    </message>
+    <message>
+        <source>It cannot win, because its log is out of date.</source>
+        <translation>它的日志已过时，所以无法当选。</translation>
+    </message>
+    <message>
+        <source>%1 still hold %2, which the leader does not have.</source>
+        <translation>%1 仍持有 %2，而领导者没有。</translation>
+    </message>
+    <message>
+        <source>The higher term %2 of %3 has made %1 step down.</source>
+        <translation>%3 更高的任期 %2 已迫使 %1 退位。</translation>
+    </message>
+    <message>
+        <source>With CheckQuorum, %1 has stepped down for lack of answers.</source>
+        <translation>由于 CheckQuorum，%1 因收不到回复已经退位。</translation>
+    </message>
+    <message>
+        <source>%1 has had to step down.</source>
+        <translation>%1 已被迫退位。</translation>
+    </message>
+    <message>
+        <source>The learner %2 has not caught up in time, so %1 gives up the change.</source>
+        <translation>学习者 %2 没能及时追上，于是 %1 放弃这次变更。</translation>
+    </message>
+    <message>
+        <source>The learners %2 have not caught up in time, so %1 gives up the change.</source>
+        <translation>学习者 %2 没能及时追上，于是 %1 放弃这次变更。</translation>
+    </message>
+    <message>
+        <source>From now on, a commit needs both %1.</source>
+        <translation>从现在起，提交需要 %1 两者都确认。</translation>
+    </message>
+    <message>
+        <source>%1 is not a member, and can no longer disturb the leader.</source>
+        <translation>%1 不是成员，也无法再干扰领导者。</translation>
+    </message>
+    <message>
+        <source>Failed elections have raised the terms as far as %1.</source>
+        <translation>失败的选举已把任期最高抬到 %1。</translation>
+    </message>
+    <message>
+        <source>wrong clock: its speed, or its jump</source>
+        <translation>时钟不准：快慢或跳变</translation>
+    </message>
+    <message>
+        <source>Each term has its colour. The bold number at a server or in an entry is its term.</source>
+        <translation>每个任期有自己的颜色。服务器旁或条目中的粗体数字是它的任期。</translation>
+    </message>
+    <message>
+        <source>top</source>
+        <translation>上方</translation>
+    </message>
+    <message>
+        <source>bottom</source>
+        <translation>下方</translation>
+    </message>
+    <message>
+        <source>cut off</source>
+        <translation>被隔离</translation>
+    </message>
+    <message>
+        <source>no voter</source>
+        <translation>没有投票者</translation>
     </message>
 </context>
 </TS>

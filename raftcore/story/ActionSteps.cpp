@@ -59,6 +59,8 @@ constexpr std::array<const char*, 4> kBlocked{QT_TRANSLATE_NOOP("text", "%1 no l
                                               QT_TRANSLATE_NOOP("text", "%1 no longer get to %3."),
                                               QT_TRANSLATE_NOOP("text", "%1 from %2 no longer get through."),
                                               QT_TRANSLATE_NOOP("text", "%1 from %2 no longer get to %3.")};
+constexpr const char* kStopsAndLosesDisk =
+    QT_TRANSLATE_NOOP("text", "%1 goes down, and loses all that was on its disk.");
 constexpr const char* kNoneBlocked = QT_TRANSLATE_NOOP("text", "Messages are no longer blocked.");
 constexpr const char* kFewerBlocked = QT_TRANSLATE_NOOP("text", "Fewer messages are blocked.");
 
@@ -187,8 +189,9 @@ private:
 
     [[nodiscard]] bool tellDisk(const action::Disk& disk) const {
         const auto hearsIt = [&](const Host& host) {
-            return !host.isActive() || host.id() == disk.server ||
-                   explaining::passes(cluster_, MessageKind::appendEntries, disk.server, host.id());
+            return host.id() == disk.server ||
+                   (host.isActive() &&
+                    explaining::passes(cluster_, MessageKind::appendEntries, disk.server, host.id()));
         };
         // A reader would expect Raft to replace such a leader.
         if (disk.state == DiskState::full && knownLeader(cluster_) == disk.server && isPredictable(cluster_) &&
@@ -199,6 +202,8 @@ private:
             addSentences(text, kHeartbeatsGoOn);
             return say(std::move(text), {disk.server});
         }
+        if (disk.state == DiskState::lost && (telling_.event.record.marks & mark::kStop) != 0)
+            return sayOf(disk.server, kStopsAndLosesDisk);
         return sayOf(disk.server,
                      std::array{QT_TRANSLATE_NOOP("text", "The disk of %1 works normally again."),
                                 QT_TRANSLATE_NOOP("text", "The disk of %1 becomes slow."),

@@ -9,11 +9,13 @@
 namespace raft::story {
 namespace {
 
-/// %1 is the server, and %2 the sender of the message.
+/// %1 is the server, %2 the sender of the message, and %3 what it carries.
 struct DetailText {
     Reason reason;
     const char* text;
 };
+
+constexpr const char* kDelayedArrives = QT_TRANSLATE_NOOP("text", "The delayed message from %2 reaches %1.");
 
 /// What a server makes of a late message.
 constexpr auto kLateTexts = std::to_array<DetailText>({
@@ -50,12 +52,16 @@ constexpr auto kFirstTexts = std::to_array<DetailText>({
 constexpr auto kSteeredTexts = std::to_array<DetailText>({
     {Reason::appendRefusedMissing,
      QT_TRANSLATE_NOOP("text", "%1 refuses entries from %2, because it lacks those before them.")},
-    {Reason::entriesKnown,
-     QT_TRANSLATE_NOOP("text", "%1 gets entries that it already has, and does not append them again.")},
+    {Reason::entriesKnown, QT_TRANSLATE_NOOP("text", "%1 gets %3 again, and stores nothing twice.")},
 });
 
 Text textOf(const char* sentence, const Telling& telling) {
-    return {sentence, {telling.name(), telling.sender() == 0 ? "" : telling.cluster.nameOf(telling.sender())}};
+    if (telling.sender() == 0)
+        return {sentence, {telling.name(), ""}};
+    const std::vector<IndexedEntry> carried = commandsIn(*telling.event.message->message);
+    return {sentence,
+            {telling.name(), telling.cluster.nameOf(telling.sender()),
+             carried.empty() ? asWords(QT_TRANSLATE_NOOP("text", "the same entries")) : commandNames(carried)}};
 }
 
 /// Names the commands in the log of the event's server that come after these. They could seem to be cut off.
@@ -118,6 +124,20 @@ Text diskWaitText(const Telling& telling) {
         {serverNames(writing, cluster), commandNames({commands.back()})});
     addSentences(text, QT_TRANSLATE_NOOP("text", "So the commit has to wait."));
     return text;
+}
+
+/// Pictures show a delayed message until it is due, so it must not vanish without a word.
+void tellLossOfDelayed(const Telling& telling) {
+    const Message& message = *telling.event.message->message;
+    const Host* receiver = telling.cluster.findHost(message.to);
+    if (!receiver || message.isClients())
+        return;
+    telling.tell(StoryKind::detail,
+                 {receiver->stopped
+                      ? QT_TRANSLATE_NOOP("text", "The delayed message from %2 is lost, because %1 is down.")
+                      : QT_TRANSLATE_NOOP("text", "The delayed message from %2 does not get through to %1."),
+                  {telling.cluster.nameOf(message.to), telling.cluster.nameOf(message.from)}},
+                 {message.to, message.from});
 }
 
 } // namespace
@@ -224,7 +244,7 @@ void Details::noteAction(const Telling& telling) {
         else if (awaited_.size() < kMostAwaited)
             awaited_[event.message->id] =
                 event.action->is<action::Delay>()
-                    ? QT_TRANSLATE_NOOP("text", "The delayed message from %2 reaches %1.")
+                    ? kDelayedArrives
                     : QT_TRANSLATE_NOOP("text", "The copy of the message from %2 reaches %1.");
     }
     StoryStep* step = telling.actionStep();
@@ -252,6 +272,8 @@ bool Details::tellArrival(const Telling& telling) {
     if (awaited == awaited_.end())
         return false;
     const char* arrival = awaited_.extract(awaited).mapped();
+    if (event.loss != LossReason::none && arrival == kDelayedArrives)
+        tellLossOfDelayed(telling);
     if (!telling.host || telling.sender() == 0)
         return false;
     Text text = textOf(arrival, telling);

@@ -232,6 +232,13 @@ bool isOvertaken(const Cluster& cluster, const ServerState& candidate) {
     return furthestAhead(cluster, candidate.id, MessageKind::requestVote) != candidate.id;
 }
 
+static void tellRemovedCandidate(const Telling& telling) {
+    StoryStep& step = telling.tellOfHost(StoryKind::detail, kAsksThoughRemoved);
+    if (telling.isSound && telling.state().persistent.log.lastIndex() < telling.cluster.committed().lastIndex() &&
+        telling.state().persistent.log.lastTerm() <= telling.cluster.committed().lastTerm())
+        addSentences(step.text, QT_TRANSLATE_NOOP("text", "It cannot win, because its log is out of date."));
+}
+
 void Elections::campaign(const Telling& telling, const Seen& before) {
     const ServerId id = telling.host->id();
     const Term term = telling.state().persistent.currentTerm;
@@ -244,7 +251,7 @@ void Elections::campaign(const Telling& telling, const Seen& before) {
         prompted_.erase(id);
     if (isRemoved(telling)) {
         if (isByHand || !removed_.contains(id))
-            telling.tellOfHost(StoryKind::detail, kAsksThoughRemoved);
+            tellRemovedCandidate(telling);
         removed_.insert(id);
     } else if (isPredictable(telling.cluster) && !reachesMajority(telling.cluster, id, request)) {
         if (isByHand || hopeless_.intersection(reachOf(telling.cluster, id, request)).empty())

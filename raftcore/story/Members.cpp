@@ -100,6 +100,26 @@ static void tellFailedTransfer(const Telling& telling, const Because& because) {
                        {telling.cluster.nameOf(static_cast<ServerId>(because.values[0])), milliseconds(waited)});
 }
 
+/// Names the learners that the leader has waited for in vain. It may have dismissed them in the same event.
+static Text givingUpText(const Telling& telling, const Configuration& committed) {
+    const ServerState& leader = telling.state();
+    ServerSet learners = committed.learners.without(leader.configuration.members());
+    if (learners.empty())
+        learners = leader.configuration.learners;
+    ServerSet behind;
+    for (const Host& host : telling.cluster.hosts()) {
+        if (learners.contains(host.id()) && host.server.state().persistent.log.lastIndex() < leader.commitIndex)
+            behind.insert(host.id());
+    }
+    if (behind.empty())
+        return {QT_TRANSLATE_NOOP("text", "%1 gives up the change, because the new servers do not catch up."),
+                {telling.name()}};
+    return counted(behind.size(),
+                   QT_TRANSLATE_NOOP("text", "The learner %2 has not caught up in time, so %1 gives up the change."),
+                   QT_TRANSLATE_NOOP("text", "The learners %2 have not caught up in time, so %1 gives up the change."),
+                   {telling.name(), serverNames(behind, telling.cluster)});
+}
+
 /// A picture shows a server that returns in the role that it believes to have, and among the voters that it knows.
 static void tellMissedChange(const Telling& telling, const Configuration& committed) {
     const ServerState& own = telling.state();
@@ -148,9 +168,7 @@ void Members::observe(const Telling& telling) {
                          changeRefusalText(telling, static_cast<ChangeRefusal>(because.values[0])),
                          {telling.host->id()});
         else if (because.reason == Reason::catchUpGivenUp)
-            telling.tellOfHost(
-                StoryKind::configuration,
-                QT_TRANSLATE_NOOP("text", "%1 gives up the change, because the new servers do not catch up."));
+            telling.tell(StoryKind::configuration, givingUpText(telling, committed_), {telling.host->id()});
         else if (because.reason == Reason::commitHeldBack)
             tellInheritedChange(telling, because.values[0]);
         else if (because.reason == Reason::transferGivenUp)
@@ -242,7 +260,10 @@ void Members::tellAppended(const Telling& telling, const Configuration& next, co
         if (isInForce && !next.isVoter(telling.host->id()))
             addSentences(text, {kLeadsWithoutVote, {telling.name()}});
         else if (isInForce)
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "From now on, a majority of %1 is enough."), {voters}});
+            addSentences(text, {next.voters.size() == 2
+                                    ? QT_TRANSLATE_NOOP("text", "From now on, a commit needs both %1.")
+                                    : QT_TRANSLATE_NOOP("text", "From now on, a majority of %1 is enough."),
+                                {voters}});
     } else if (next.voters != committed_.voters && isInForce && isPredictable(cluster) && next.voters.size() > 1) {
         text = {kCountsAtOnce, {telling.name(), voters, number(next.votesNeeded()), number(next.voters.size())}};
         counted_ = next.voters;

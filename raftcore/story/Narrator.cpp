@@ -272,6 +272,18 @@ static bool isOutsider(const Cluster& cluster, ServerId id) {
     return isKnown;
 }
 
+/// What it means that a server is shut down which is not a member.
+static Text outsiderText(const Cluster& cluster, ServerId id) {
+    const ServerState& own = cluster.server(id);
+    const bool hasDisturbed =
+        own.configuration.isVoter(id) && own.persistent.currentTerm > own.persistent.log.lastTerm();
+    // Without a leader, the last would sound as if all were well.
+    return {cluster.leader() == 0 ? QT_TRANSLATE_NOOP("text", "%1 is not a member, and now disturbs no election.")
+            : hasDisturbed ? QT_TRANSLATE_NOOP("text", "%1 is not a member, and can no longer disturb the leader.")
+                           : QT_TRANSLATE_NOOP("text", "%1 is not a member, so the cluster does not miss it."),
+            {cluster.nameOf(id)}};
+}
+
 /// Whether the leader has this server as a learner, and not also as a voter of the configuration that it is leaving.
 static bool isOnlyLearner(const Cluster& cluster, ServerId id) {
     return learnersOf(cluster).contains(id) && !cluster.server(cluster.leader()).configuration.isVoter(id);
@@ -334,9 +346,14 @@ static void addRaisedTerm(Text& text, const Cluster& cluster, Term won) {
         return;
     // One reason for the jump of a term is enough.
     std::erase_if(text.next, [](const Text& each) { return each.source == kLaterTermWaits; });
+    const auto isRaisedLess = [&](const Host& host) {
+        return raised.contains(host.id()) && host.server.state().persistent.currentTerm < highest;
+    };
     addSentences(text,
                  {raised.size() == 1 ? QT_TRANSLATE_NOOP("text", "Failed elections have raised the term of %2 to %1.")
-                                     : QT_TRANSLATE_NOOP("text", "Failed elections have raised the term to %1."),
+                  : std::ranges::any_of(cluster.hosts(), isRaisedLess)
+                      ? QT_TRANSLATE_NOOP("text", "Failed elections have raised the terms as far as %1.")
+                      : QT_TRANSLATE_NOOP("text", "Failed elections have raised the term to %1."),
                   {number(highest), serverNames(raised, cluster)}});
 }
 
@@ -425,6 +442,8 @@ void Narrator::observeAction(const Telling& telling) {
     const bool isFault = (marks & (mark::kStop | mark::kCut)) != 0;
     const bool wasDivided = std::exchange(isDivided_, telling.event.action->is<action::Partition>() ||
                                                           (isDivided_ && telling.cluster.network().hasCuts()));
+    const bool continuesPartition =
+        wasDivided && changedAt_ == telling.event.record.time && telling.event.action->is<action::Partition>();
     const ServerSet joined = followSides(telling);
     if (!step)
         return;
@@ -442,6 +461,8 @@ void Narrator::observeAction(const Telling& telling) {
         addSentences(step->text, healingText(telling.cluster));
     const Prospect now = prospectOf(telling.cluster);
     const bool isHarmless = isFault && !step->isMinor && now == Prospect::leaderHasMajority;
+    // Only the last click of a new partition is told, so it has to say what the first one has done to the leader.
+    const bool isNewsAgain = continuesPartition && sidesBefore_.size() == 1 && now == Prospect::leaderLacksMajority;
     // A timeout or a change of members has steps of its own for that.
     const bool changesLinks =
         isFault || (marks & (mark::kStart | mark::kHeal)) != 0 || telling.event.action->is<action::Disk>();
@@ -456,13 +477,8 @@ void Narrator::observeAction(const Telling& telling) {
          (telling.cluster.leader() == 0 && members_.isRemoved(stop->server)))) {
         if (step->text.source == kCrashes)
             step->text.source = kIsShutDown;
-        // Without a leader, the first would sound as if all were well.
-        addSentences(step->text,
-                     {telling.cluster.leader() != 0
-                          ? QT_TRANSLATE_NOOP("text", "%1 is not a member, so the cluster does not miss it.")
-                          : QT_TRANSLATE_NOOP("text", "%1 is not a member, and now disturbs no election."),
-                      {telling.cluster.nameOf(stop->server)}});
-    } else if (changesLinks && (now != prospect_ || isHarmless) && now != Prospect::unknown) {
+        addSentences(step->text, outsiderText(telling.cluster, stop->server));
+    } else if (changesLinks && (now != prospect_ || isHarmless || isNewsAgain) && now != Prospect::unknown) {
         addProspect(telling, *step, now, isFault, isHarmless);
     } else if (changesLinks && !step->isMinor && step->text.source != kLosesDisk) {
         addSentences(step->text, lastingTroubleText(telling.cluster, now, isFault, isReplaceable_));

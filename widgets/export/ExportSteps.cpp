@@ -85,8 +85,8 @@ bool skipsToEnd(const Story& shortened, const Story& whole) {
            });
 }
 
-/// At most this many steps. If an action or the last outcome gets none, the summary that all logs are equal gives up
-/// its place.
+/// At most this many steps. A summary that only names the leader gives its place to any other step. One that says that
+/// all logs are equal gives it to an action or the last outcome.
 Story proposalOf(const Story& story, std::size_t most, const std::set<raft::EventIndex>& kept) {
     const auto actionsIn = [](const Story& steps) {
         return std::ranges::count_if(
@@ -94,9 +94,11 @@ Story proposalOf(const Story& story, std::size_t most, const std::set<raft::Even
     };
     Story proposed = story;
     raft::shorten(proposed, most, kept);
-    if (endsTwice(story, kept) &&
-        (actionsIn(proposed) < actionsIn(story) || std::ranges::count(proposed, story[story.size() - 2]) == 0) &&
-        raft::story::says(story.back().text, raft::story::kSameLogs)) {
+    if (story.size() <= most || !endsTwice(story, kept))
+        return proposed;
+    const bool losesMuch =
+        actionsIn(proposed) < actionsIn(story) || !std::ranges::contains(proposed, story[story.size() - 2]);
+    if (story.back().text.next.empty() || (losesMuch && raft::story::says(story.back().text, raft::story::kSameLogs))) {
         proposed.assign(story.begin(), std::prev(story.end()));
         raft::shorten(proposed, most, kept);
     }
@@ -360,7 +362,14 @@ double sizeOfScene(ExportSource& source, raft::BranchId branch) {
     const auto [from, to] = exportedPartOf(source, branch);
     const raft::BranchHistory& history = source.timeline().history(branch);
     double actions = 0;
+    const raft::PlacedAction* last = nullptr;
     for (const raft::PlacedAction& placed : history.actions()) {
+        // It takes an action for each direction to set a link, and a click for each server to make a partition.
+        const raft::PlacedAction* before = std::exchange(last, &placed);
+        if (before && before->time == placed.time &&
+            ((before->action.is<raft::action::SetTiming>() && placed.action.is<raft::action::SetTiming>()) ||
+             (before->action.is<raft::action::Partition>() && placed.action.is<raft::action::Partition>())))
+            continue;
         // The window turns these on by itself, together with the first action that needs them.
         const auto* options = placed.action.as<raft::action::SetOptions>();
         const bool isByHand =

@@ -118,9 +118,9 @@ private:
 
     ExportedStep& listing(const raft::StoryStep& step) { return listingOf(step, branch_, steps_); }
 
-    /// A figure that opens on a leader's crash shows no crown, so its text has to say who has led.
+    /// A figure or a deck that opens on a leader's crash shows no crown, so its text has to say who has led.
     [[nodiscard]] bool isLeaderThatCrashesFirst(const raft::StoryStep& step) const {
-        if (use_ != StepsFor::figure || &step != story_.data() || step.kind != Kind::leader)
+        if (use_ == StepsFor::video || &step != story_.data() || step.kind != Kind::leader)
             return false;
         const auto first = std::find_if(std::next(story_.begin()), story_.end(), [this](const raft::StoryStep& each) {
             const ExportedStep& listed = listingOf(each, branch_, steps_);
@@ -160,11 +160,6 @@ private:
             (step.kind == Kind::caughtUp || std::ranges::count(missing_, Kind::caughtUp, &raft::StoryStep::kind) > 0))
             std::erase_if(named, [](const raft::StoryStep* each) {
                 return raft::isRefusedForItsLog(*each) && raft::stepDownOf(*each).empty();
-            });
-        // Nor that a leader steps down, beside a picture in which it has won again.
-        if (use_ != StepsFor::video && step.kind == Kind::leader)
-            std::erase_if(named, [&step](const raft::StoryStep* each) {
-                return each->kind == Kind::stepsDown && each->servers.front() == step.servers.front();
             });
         showCaptionsNotIn(named);
         if (use_ == StepsFor::video)
@@ -207,6 +202,9 @@ private:
             else if (listing(*each).isCaption)
                 said = raft::sideBySide(raft::sideBySide(said, pictureWords().say(std::exchange(text, {}))),
                                         listing(*each).text);
+            else if (each->kind == Kind::stepsDown && step.kind == Kind::leader &&
+                     each->servers.front() == step.servers.front())
+                raft::addSentences(text, raft::pastStepDownOf(*each));
             else if (const raft::Text mention = withoutAsidesOf(step, raft::mentionOf(*each, step, named.size() == 1));
                      mention != raft::firstSentenceOf(step.text))
                 raft::addSentences(text, text.empty() ? mention : raft::afterOtherSentences(mention));

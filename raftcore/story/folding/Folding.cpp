@@ -538,19 +538,26 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     return {};
 }
 
-/// Names a running server whose log goes on beyond the leader's. Empty if there is none.
+/// Names the running servers whose logs end in the same command beyond the leader's. Empty if there are none.
 static Text strayCommandsText(const Cluster& end) {
     if (knownLeader(end) == 0 || !isPredictable(end))
         return {};
     const Log& leading = end.server(end.leader()).persistent.log;
+    std::optional<IndexedEntry> stray;
+    ServerSet holders;
     for (const Host& host : end.hosts()) {
         const Log& log = host.server.state().persistent.log;
         const Index last = log.lastIndex();
-        if (host.isActive() && last > leading.lastIndex() && log.has(last) && log.at(last).command())
-            return {QT_TRANSLATE_NOOP("text", "%1 still holds %2, which the leader does not have."),
-                    {end.nameOf(host.id()), commandNames({{last, log.at(last)}})}};
+        if (!stray && host.isActive() && last > leading.lastIndex() && log.has(last) && log.at(last).command())
+            stray = {last, log.at(last)};
+        if (stray && host.isActive() && holdsEntry(log, stray->index, stray->entry.term))
+            holders.insert(host.id());
     }
-    return {};
+    if (!stray)
+        return {};
+    return counted(holders.size(), QT_TRANSLATE_NOOP("text", "%1 still holds %2, which the leader does not have."),
+                   QT_TRANSLATE_NOOP("text", "%1 still hold %2, which the leader does not have."),
+                   {serverNames(holders, end), commandNames({*stray})});
 }
 
 void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {

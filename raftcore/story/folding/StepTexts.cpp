@@ -370,6 +370,14 @@ Text withShortestReason(Text text, const StoryStep& step, const Cluster& before,
     return text;
 }
 
+Text pastStepDownOf(const StoryStep& step) {
+    return {tellsWhoDeposes(step.text) ? QT_TRANSLATE_NOOP("text", "The higher term %2 of %3 has made %1 step down.")
+            : step.text.source == kLosesQuorum
+                ? QT_TRANSLATE_NOOP("text", "With CheckQuorum, %1 has stepped down for lack of answers.")
+                : QT_TRANSLATE_NOOP("text", "%1 has had to step down."),
+            step.text.arguments};
+}
+
 Text afterOtherSentences(Text text) {
     std::erase_if(text.next, [](const Text& each) { return tellsWhatIsKept(each) || tellsInheritance(each); });
     // After "S4 restarts", it would seem to have come back with them.

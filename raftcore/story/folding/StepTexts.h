@@ -61,6 +61,8 @@ Text withShortestReason(Text text, const StoryStep& step, const Cluster& before,
 /// What is said of a step that has no picture of its own, and begins the text of `next`. If further steps come
 /// between, what it says about the cluster may no longer hold.
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone);
+/// The same for a leader's stepping down, beside a picture in which it has won again.
+Text pastStepDownOf(const StoryStep& step);
 /// A step's text as it has to be if it does not come first.
 Text afterOtherSentences(Text text);
 

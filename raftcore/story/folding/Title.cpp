@@ -220,7 +220,7 @@ static std::string troubleOfClients(const std::vector<StoryStep>& steps) {
         return asWords(QT_TRANSLATE_NOOP("text", "a stale read"));
     if (std::ranges::any_of(steps, losesWrite))
         return asWords(QT_TRANSLATE_NOOP("text", "a lost write"));
-    if (tells(steps, story::kIsRetry))
+    if (std::ranges::any_of(steps, story::tellsOutcomeOfRetry, &StoryStep::text))
         return asWords(QT_TRANSLATE_NOOP("text", "a retry that runs twice"));
     if ((tells(steps, story::kUnansweredIsKept) || tells(steps, story::kUnansweredAreKept)) &&
         std::ranges::any_of(steps, leavesWriteOpen))

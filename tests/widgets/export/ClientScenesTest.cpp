@@ -256,10 +256,11 @@ TEST_F(ClientScenes, BehindACutAReadThroughTheLogIsSaidToBeUpToDate) {
     expectEverywhere("This read went through the log. So it is up to date.");
 }
 
-TEST_F(ClientScenes, TheSideOfTheLastRowIsNamedFirst) {
+TEST_F(ClientScenes, TwoSidesAreNamedByTheirPlaces) {
     actReadsInPartition();
     const Texts words = wordsOfFigure();
-    EXPECT_LT(std::ranges::find(words, "S2: minority"), std::ranges::find(words, "S1 S3: majority"));
+    EXPECT_TRUE(has(words, "bottom: minority"));
+    EXPECT_LT(std::ranges::find(words, "top: majority"), std::ranges::find(words, "bottom: minority"));
 }
 
 TEST_F(ClientScenes, ARewordedWriteKeepsItsBox) {

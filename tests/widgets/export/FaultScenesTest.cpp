@@ -226,4 +226,34 @@ TEST_F(FaultScenes, ACrashedLeaderIsNotSeenToSendWhatTheOthersHave) {
     EXPECT_TRUE(arrowsOfStep("S3 crashes").empty());
 }
 
+TEST_F(FaultScenes, TheEndNamesAllThatHoldACommandBeyondTheLeadersLog) {
+    act(R"({"at": 350, "do": "partition", "groups": [[3, 4]]}, )" + write(420, "x=2") +
+            R"(, {"at": 900, "do": "healAll"})",
+        230, 5);
+    EXPECT_TRUE(has({texts().back()}, "S3 and S4 still hold x=2")) << texts().back();
+}
+
+TEST_F(FaultScenes, AnEndThatOnlyNamesTheLeaderGivesItsSlideToAnAction) {
+    act(R"({"at": 250, "do": "stop", "server": 3}, {"at": 700, "do": "restart", "server": 3},
+           {"at": 800, "do": "timeout", "server": 3}, {"at": 1000, "do": "partition", "groups": [[3]]},
+           {"at": 1500, "do": "healAll"})",
+        183);
+    EXPECT_TRUE(has({texts().back()}, "S3 steps down")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has({texts().front()}, "S3 wins term 1")) << texts().front();
+}
+
+TEST_F(FaultScenes, APartitionOfTwoClicksSaysWhatItDoesToTheLeader) {
+    act(R"({"at": 300, "do": "partition", "groups": [[3]]}, {"do": "partition", "groups": [[2, 3]]})", 50, 5);
+    EXPECT_TRUE(has({stepWith("cuts off S2 and S3").text}, "with only 2 of 5 servers it cannot commit"));
+}
+
+TEST_F(FaultScenes, TermsThatHaveRisenUnevenlyAreNotSaidToBeOne) {
+    act(R"({"at": 604.596, "do": "cut", "from": 1, "to": 2}, )" + write(720, "x=1") +
+            R"(, {"at": 936.435, "do": "stop", "server": 3},
+           {"at": 2278.227, "do": "healAll"})",
+        150);
+    EXPECT_FALSE(has(textsOfGif(), "An attempt by S1"));
+    EXPECT_TRUE(has({stepWith("heals").text}, "raised the terms as far as")) << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium

@@ -21,6 +21,16 @@ protected:
                {"event": 131, "time": 1415037, "do": "submit", "server": "leader", "command": "set x 1"})",
             153);
     }
+    void actRemovedServerReturning() {
+        act(R"({"event": 30, "time": 443582, "do": "submit", "server": "leader", "command": "set x 1"},
+               {"event": 52, "time": 579456, "do": "stop", "server": 2},
+               {"event": 66, "time": 736444, "do": "setOptions", "jointConsensus": true},
+               {"do": "changeConfiguration", "voters": [1, 3], "method": "joint"},
+               {"event": 77, "time": 768572, "do": "restart", "server": 2},
+               {"event": 146, "time": 1864863, "do": "stop", "server": 2}, )" +
+                write(2'137, "x=2"),
+            170);
+    }
     void actTwoChangesAtOnce() {
         act(R"({"at": 506, "do": "setOptions", "jointConsensus": true},
                {"do": "changeConfiguration", "voters": [2, 3, 4, 5], "learners": [1], "method": "joint"},
@@ -165,6 +175,37 @@ TEST_F(MemberScenes, ALeaderThatIsNoNewVoterIsNotSaidToBeNoOldOne) {
         80);
     EXPECT_TRUE(has(texts(), "S1 and S2. The leader itself is not among them. It lacks the old majority, too."))
         << raft::listOf(texts(), "\n");
+}
+
+TEST_F(MemberScenes, ALearnerThatIsCutOffIsNoMinority) {
+    act(R"({"at": 250, "do": "addServer", "server": 4, "voting": false},
+           {"at": 500, "do": "partition", "groups": [[4]]}, )" +
+            write(600, "x=2"),
+        90, 3, R"({"jointConsensus": true})");
+    EXPECT_TRUE(has(wordsOfSlides(), "no voter"));
+    EXPECT_FALSE(has(wordsOfSlides(), "minority"));
+}
+
+TEST_F(MemberScenes, AChangeThatIsGivenUpNamesItsLearner) {
+    act(write(300, "x=1") +
+            R"(, {"at": 400, "do": "addServer", "server": 4, "voting": true}, {"do": "stop", "server": 4})",
+        240, 3, R"({"jointConsensus": true})");
+    expectEverywhere("The learner S4 has not caught up in time, so S3 gives up the change.");
+    EXPECT_TRUE(has(wordsOfSlides(), "−S4"));
+}
+
+TEST_F(MemberScenes, ALeaderThatWinsTwiceIsSaidToBeDeposedInBetween) {
+    actRemovedServerReturning();
+    for (const StepsFor use : {StepsFor::slides, StepsFor::figure})
+        EXPECT_TRUE(has(texts(use), "The higher term 4 of S2 has made S3 step down."))
+            << raft::listOf(texts(use), "\n");
+}
+
+TEST_F(MemberScenes, ARemovedCandidateIsSaidToDisturbWithoutAChanceToWin) {
+    actRemovedServerReturning();
+    EXPECT_TRUE(has(texts(), "From now on, a commit needs both S1 and S3."));
+    EXPECT_TRUE(has(texts(), "It cannot win, because its log is out of date."));
+    EXPECT_TRUE(has(texts(), "can no longer disturb the leader"));
 }
 
 } // namespace raftarium

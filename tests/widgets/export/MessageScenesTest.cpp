@@ -125,10 +125,10 @@ TEST_F(MessageScenes, OneLostAnswerOfTwoHoldsUpNothing) {
 
 TEST_F(MessageScenes, AnUntickedRemarkLeavesTheWayToTheCommit) {
     actLossOfBothAnswers();
-    const raft::EventIndex remark = stepWith("already has").moment.events;
+    const raft::EventIndex remark = stepWith("nothing twice").moment.events;
     const raft::EventIndex commit = stepWith("x=1 is committed").moment.events;
-    untick("already has");
-    EXPECT_FALSE(has(textsOfGif(), "already has"));
+    untick("nothing twice");
+    EXPECT_FALSE(has(textsOfGif(), "nothing twice"));
     EXPECT_GT(framesWith(raft::MessageKind::appendEntriesReply, remark, commit), 6);
 }
 
@@ -173,13 +173,13 @@ TEST_F(MessageScenes, ASnapshotThatKeepsEntriesIsNotSaidToDiscardThem) {
 
 TEST_F(MessageScenes, ARoutineRepeatIsNotTakenForTheDelayedCopy) {
     actDelayedCopy();
-    EXPECT_FALSE(has(texts(), "entries that it already has")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "nothing twice")) << raft::listOf(texts(), "\n");
     EXPECT_TRUE(has(texts(), "The newer x=2 stays in the log."));
 }
 
 TEST_F(MessageScenes, EntriesThatComeTwiceAreNotSaidToChangeNothing) {
     actLossOfBothAnswers();
-    EXPECT_EQ(stepWith("already has").text, "S1 gets entries that it already has, and does not append them again.");
+    EXPECT_EQ(stepWith("nothing twice").text, "S1 gets x=1 again, and stores nothing twice.");
 }
 
 TEST_F(MessageScenes, AWriteWithoutAPanelStaysBeforeARewordedOne) {
@@ -245,6 +245,20 @@ TEST_F(MessageScenes, BesideADroppedCopyTheOtherOneIsStillOnItsWay) {
 TEST_F(MessageScenes, ACommitOnASlowNetworkSaysHowLongItTook) {
     act(R"({"at": 400, "do": "setTiming", "latency": [50, 50]}, )" + write(500, "x=1"), 60);
     EXPECT_TRUE(has(texts(), "x=1 to S3, and it is committed. That took 100 ms.")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(MessageScenes, AMessageThatIsAboutToBeDroppedDoesNotSeemToArrive) {
+    settings_.endsOnOutcome = true;
+    act(R"({"at": 250, "do": "stop", "server": 2}, )" + write(300, "x=1") +
+            R"(, {"at": 302, "do": "drop", "message": "AppendEntries", "to": 1})",
+        45);
+    const auto isPending = [](const scene::FigureArrow& each) {
+        return each.isPending && each.message.message->to == 1;
+    };
+    EXPECT_TRUE(std::ranges::any_of(arrowsOfStep("A client sends"), isPending));
+    const std::vector<scene::FigureArrow> again = arrowsOfStep("sends x=1 again");
+    ASSERT_EQ(again.size(), 1U) << "the stopped server has no part in that step";
+    EXPECT_FALSE(again.front().isPending);
 }
 
 } // namespace raftarium

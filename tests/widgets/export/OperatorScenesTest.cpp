@@ -73,7 +73,8 @@ TEST_F(OperatorScenes, TermsDoNotJumpWithoutAWord) {
         {"do": "submit", "server": "leader", "command": "set x 2"}, {"event": 162, "time": 867993, "do": "healAll"})",
         214, 5);
     EXPECT_TRUE(stepWith("gets no vote").text.starts_with("S1 tries again, in term 4.")) << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(has(textsOfGif(), "An attempt by S5 has failed.")) << raft::listOf(textsOfGif(), "\n");
+    // S5 asks for a term that is over, which raises none.
+    EXPECT_FALSE(has(textsOfGif(), "An attempt by S5 has failed.")) << raft::listOf(textsOfGif(), "\n");
 }
 
 TEST_F(OperatorScenes, AMessageOfAStoppedLeaderThatChangesNothingIsNotShown) {

@@ -57,4 +57,15 @@ TEST_F(SettingScenes, BlockedRequestsAreNotCalledALostMajority) {
     EXPECT_TRUE(has({stepWith("S3 crashes").text}, "Enough servers run, but with these messages blocked"));
 }
 
+TEST_F(SettingScenes, LinksThatAreSetAtOneMomentAreOneAction) {
+    act(R"({"at": 300, "do": "setTiming", "latency": [50, 50], "from": 2, "to": 3},
+           {"do": "setTiming", "latency": [50, 50], "from": 3, "to": 2},
+           {"do": "setTiming", "latency": [50, 50], "from": 1, "to": 2},
+           {"do": "setTiming", "latency": [50, 50], "from": 2, "to": 1}, )" +
+            write(400, "x=1") + ", " + write(500, "x=2") + ", " + write(600, "x=3"),
+        90);
+    EXPECT_EQ(sizeOfScene(*source_, raft::kMainBranch), 1);
+    EXPECT_LE(gif().frames.front().events, history().actions().front().event);
+}
+
 } // namespace raftarium

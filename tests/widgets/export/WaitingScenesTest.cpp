@@ -149,4 +149,11 @@ TEST_F(WaitingScenes, AServerThatInstallsASnapshotShowsItsValues) {
     EXPECT_EQ(factsOfStep("installs the snapshot").find(1)->keys, "x=2");
 }
 
+TEST_F(WaitingScenes, ADelayedMessageToAStoppedServerIsSaidToBeLost) {
+    act(write(250, "x=1") + R"(, {"at": 252, "do": "delay", "message": "AppendEntries", "to": 1, "by": 200},
+                                 {"at": 350, "do": "stop", "server": 1})",
+        50);
+    EXPECT_TRUE(has(texts(), "The delayed message from S3 is lost, because S1 is down."));
+}
+
 } // namespace raftarium

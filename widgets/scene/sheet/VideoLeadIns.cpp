@@ -2,6 +2,7 @@
 #include "widgets/scene/sheet/VideoLeadIns.h"
 
 #include "raftcore/history/TimelineCursor.h"
+#include "raftcore/story/Elections.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/values/Typesetting.h"
@@ -170,7 +171,7 @@ static std::optional<raft::EventIndex> preVoteBefore(const raft::BranchHistory& 
 }
 
 /// The elections from `from` on, before `end`, that have reached the others and had no winner. A video can pass over
-/// them, and the terms that they raise would change without a cause.
+/// them, and the terms that they raise would change without a cause. One for a term that is over raises none.
 static raft::Text textOfFailedAttempts(const raft::BranchHistory& history, raft::EventIndex from,
                                        raft::EventIndex end) {
     raft::ServerSet candidates;
@@ -179,7 +180,8 @@ static raft::Text textOfFailedAttempts(const raft::BranchHistory& history, raft:
          each = history.previous(*each, {raft::mark::kElection})) {
         const raft::ServerId id = history.record(*each).server;
         if (const raft::Cluster then = history.stateAfter(*each + 1);
-            then.findHost(id) && raft::story::reachesMajority(then, id, raft::MessageKind::requestVote))
+            then.findHost(id) && raft::story::reachesMajority(then, id, raft::MessageKind::requestVote) &&
+            !raft::story::isOvertaken(then, then.server(id)))
             candidates.insert(id);
     }
     if (candidates.empty())

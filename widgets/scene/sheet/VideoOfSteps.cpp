@@ -497,6 +497,11 @@ private:
         std::string standing;
         if (!plan_.opensThere && moment > plan_.from && history_.actionAt(moment - 1) != nullptr) {
             moment = firstAlike(history_, plan_.from, moment - 1);
+            // One step can be several settings, and must not be seen half done.
+            while (moment > plan_.from && history_.actionAt(moment - 1) &&
+                   history_.actionAt(moment - 1)->action.is<raft::action::SetTiming>() &&
+                   history_.timeAfter(moment) == history_.timeAfter(moment + 1))
+                --moment;
             standing = words_.say(raft::firstSentenceOf(raft::story::standingOf(history_.stateAfter(moment))));
         }
         FrameWriter writer(timeline_, script, plan_.rate);
