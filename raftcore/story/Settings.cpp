@@ -75,6 +75,18 @@ constexpr auto kLimitTexts = std::to_array<LimitText>({
      QT_TRANSLATE_NOOP("text", "From now on, a leader waits for each answer before it sends more entries.")},
 });
 
+Text lossText(const action::SetTiming& change, const Cluster& cluster) {
+    const std::vector words{asFigure(decimalText(*change.loss, kCertain / 100)), cluster.nameOf(change.from),
+                            cluster.nameOf(change.to)};
+    if (change.from != 0 && change.to != 0)
+        return {*change.loss > 0 ? QT_TRANSLATE_NOOP("text", "The link from %2 to %3 now loses %1% of its messages.")
+                                 : QT_TRANSLATE_NOOP("text", "The link from %2 to %3 is reliable again."),
+                words};
+    return {*change.loss > 0 ? QT_TRANSLATE_NOOP("text", "The network now loses %1% of its messages.")
+                             : QT_TRANSLATE_NOOP("text", "The network no longer loses messages at random."),
+            words};
+}
+
 } // namespace
 
 bool startsTimers(const action::SetTiming& change) {
@@ -101,8 +113,7 @@ Text timingText(const action::SetTiming& change, const Cluster& cluster) {
         cluster.timing().electionTimers == TimerMode::automatic)
         addSentences(text, QT_TRANSLATE_NOOP("text", "So a follower can time out between two heartbeats."));
     if (change.loss)
-        addSentences(text, *change.loss > 0 ? QT_TRANSLATE_NOOP("text", "Some messages get lost from now on.")
-                                            : QT_TRANSLATE_NOOP("text", "Fewer messages get lost from now on."));
+        addSentences(text, lossText(change, cluster));
     if (change.duplication.value_or(0) > 0)
         addSentences(text, QT_TRANSLATE_NOOP("text", "Some messages arrive twice from now on."));
     if (change.diskWrite)

@@ -113,7 +113,7 @@ std::size_t mostPanelsOf(ExportSource& source, raft::BranchId branch) {
     const bool hasLongValues = source.isAboutValues() && widthOfLogs(end) > 2 * kMostPanels;
     if (end.hosts().size() >= 5 && (hasLongValues || std::ranges::any_of(end.hosts(), hasLongChange)))
         return kMostPanels - 2;
-    const bool isShort = widthOfLogs(end) <= (end.hosts().size() <= 3 ? 4U : 2U);
+    const bool isShort = widthOfLogs(end) <= (end.hosts().size() > 3 ? 2U : source.isAboutValues() ? 3U : 4U);
     return kMostPanels + (sizeOfScene(source, branch) > 1 && isShort ? 2 : 0);
 }
 

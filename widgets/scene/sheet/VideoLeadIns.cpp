@@ -43,7 +43,7 @@ static void addCatchingUp(const raft::Timeline& timeline, raft::EventIndex from,
         return texts.push_back({.events = event + 1,
                                 .text = words.say(text),
                                 .isAside = true,
-                                .brief = words.say(QT_TRANSLATE_NOOP("text", "The entries follow."))});
+                                .brief = words.say({QT_TRANSLATE_NOOP("text", "%1 gets the entries."), text.arguments})});
     }
 }
 
