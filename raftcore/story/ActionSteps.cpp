@@ -23,6 +23,10 @@ std::string messageWords(const Message& message) {
     if (const auto* request = std::get_if<AppendEntries>(&message.body))
         return asWords(request->entries.empty() ? QT_TRANSLATE_NOOP("text", "A heartbeat")
                                                 : QT_TRANSLATE_NOOP("text", "A message"));
+    // It would be taken for the confirmation of a command.
+    if (const auto* reply = std::get_if<AppendEntriesReply>(&message.body);
+        reply && reply->success && reply->matchIndex == reply->prevLogIndex)
+        return asWords(QT_TRANSLATE_NOOP("text", "An answer to a heartbeat"));
     switch (message.kind()) {
     case MessageKind::requestVote:
     case MessageKind::preVote:

@@ -46,7 +46,7 @@ ClientView::ClientView(const Timeline& timeline, BranchId branch, EventIndex fro
             addAnswersOfCommit(cursor.cluster());
         const bool isWorking =
             canCommitWrites(cursor.cluster()) &&
-            (wasWorking || (event.record.marks & mark::kCommit) != 0 || !hasWaitingWrite(cursor.cluster()));
+            (wasWorking || !hasWaitingWrite(cursor.cluster()));
         followOutages(event, cursor.cluster(), std::exchange(wasWorking, isWorking), isWorking);
     }
     // People change several things while the clock stands still. No client notices what lies between, nor the few
@@ -65,11 +65,13 @@ ClientView::ClientView(const Timeline& timeline, BranchId branch, EventIndex fro
         outages_.clear();
 }
 
+/// False as soon as the first of the writes that wait at the leader is committed. A change of members does not count.
 bool ClientView::hasWaitingWrite(const Cluster& cluster) const {
-    return std::ranges::any_of(requests_, [&cluster](const auto& each) {
+    const auto first = std::ranges::find_if(requests_, [&cluster](const auto& each) {
         const Request& request = cluster.requests()[static_cast<std::size_t>(each.first - 1)];
         return each.second.index > 0 && request.status == RequestStatus::waiting && request.server == cluster.leader();
     });
+    return first != requests_.end() && first->second.index > cluster.committed().lastIndex();
 }
 
 void ClientView::followOutages(const Event& event, const Cluster& after, bool wasWorking, bool isWorking) {

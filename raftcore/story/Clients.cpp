@@ -193,7 +193,7 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
         text = request.result.kind == ResultKind::value
                    ? Text(QT_TRANSLATE_NOOP("text", "A client reads %2=%3 from %1."),
                           {server, key, valueOf(request.result)})
-                   : Text(QT_TRANSLATE_NOOP("text", "A client reads from %1 that %2 has no value."), {server, key});
+                   : Text(QT_TRANSLATE_NOOP("text", "A client reads %2 from %1, and finds no value."), {server, key});
         const bool isStale =
             telling.cluster.server(request.server).lastApplied < latest.applied && request.result != latest.value;
         if (isStale && latest.value.kind == ResultKind::value)

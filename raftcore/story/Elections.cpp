@@ -80,9 +80,8 @@ static void tellCandidateCrash(const Telling& telling, const ServerSet& votes, T
     asides.push_back(
         {kWasCandidate, {telling.name(), number(votes.size()), number(candidate.configuration.votesNeeded())}});
     if (!late.empty())
-        asides.push_back(counted(late.size(), QT_TRANSLATE_NOOP("text", "The vote of %1 comes too late."),
-                                 QT_TRANSLATE_NOOP("text", "The votes of %1 come too late."),
-                                 {serverNames(late, telling.cluster)}));
+        asides.push_back(
+            counted(late.size(), kVoteComesTooLate, kVotesComeTooLate, {serverNames(late, telling.cluster)}));
     crash.next.insert(crash.next.begin(), asides.begin(), asides.end());
 }
 

@@ -143,6 +143,17 @@ static void tellMissedChange(const Telling& telling, const Configuration& commit
                                    {telling.name()}});
 }
 
+/// Adds to the crash of a leader that it leaves a change open. Its role is gone by now, but its own vote is not.
+static void tellOpenChange(const Telling& telling) {
+    const ServerState& state = telling.state();
+    const Log& log = state.persistent.log;
+    if (telling.cluster.leader() != 0 || state.configurationIndex <= telling.cluster.committed().lastIndex() ||
+        state.persistent.votedFor != state.id || log.lastTerm() != state.persistent.currentTerm)
+        return;
+    std::vector<Text>& asides = telling.actionStep()->text.next;
+    asides.insert(asides.begin(), kChangeIsOpen);
+}
+
 void Members::observe(const Telling& telling) {
     // A refused request changes nothing, so it is compared with the voters in force. Those can be an open change's.
     if (telling.event.action && telling.host)
@@ -155,6 +166,8 @@ void Members::observe(const Telling& telling) {
         return;
     if (telling.isSound && telling.actionStep() && telling.event.action->is<action::Restart, action::Resume>())
         tellMissedChange(telling, committed_);
+    if (telling.isSound && telling.actionStep() && telling.event.action->is<action::Stop>())
+        tellOpenChange(telling);
     if (telling.host->id() == stuckLeader_)
         followStuckChange(telling);
     const Log& log = telling.state().persistent.log;
@@ -259,6 +272,8 @@ void Members::tellAppended(const Telling& telling, const Configuration& next, co
         text = {kEndsJoint, {telling.name()}};
         if (isInForce && !next.isVoter(telling.host->id()))
             addSentences(text, {kLeadsWithoutVote, {telling.name()}});
+        else if (const ServerSet added = next.voters.without(committed_.outgoing); isInForce && added.size() == 1)
+            addSentences(text, {kCountsAsVoter, {serverNames(added, cluster)}});
         else if (isInForce)
             addSentences(text, {next.voters.size() == 2
                                     ? QT_TRANSLATE_NOOP("text", "From now on, a commit needs both %1.")

@@ -21,6 +21,9 @@ inline constexpr const char* kAreOnlyLearners =
 inline constexpr const char* kEndsJoint =
     QT_TRANSLATE_NOOP("text", "An old and a new majority commit the joint configuration, so %1 appends the new one.");
 
+inline constexpr const char* kCountsAsVoter = QT_TRANSLATE_NOOP("text", "%1 now counts as a voter.");
+inline constexpr const char* kChangeIsOpen = QT_TRANSLATE_NOOP("text", "The change of members is not committed yet.");
+
 inline constexpr const char* kCountsAtOnce =
     QT_TRANSLATE_NOOP("text", "%1 uses the new voters %2 at once, so a majority is now %3 of %4.");
 /// If at most one voter comes and one goes, the further arguments are their names. Each is empty otherwise.

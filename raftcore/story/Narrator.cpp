@@ -147,7 +147,11 @@ void Narrator::observe(const Event& event, const Cluster& after, const Safety& s
         isSound_ = false;
     const Telling telling{event, after, event.record.server == 0 ? nullptr : after.findHost(event.record.server),
                           isSound_ && !hasViolation(safety), steps};
-    isSound_ = telling.isSound;
+    // After a stale read alone, Raft still keeps its promises. It is the client that has asked for less.
+    const auto isOfRaft = [&event](const Violation& each) {
+        return each.event <= event.record.index && each.property != Property::linearizability;
+    };
+    isSound_ = isSound_ && (telling.isSound || std::ranges::none_of(safety.violations(), isOfRaft));
     if (!opening_.empty())
         telling.tell(StoryKind::start, std::exchange(opening_, {}), {});
     if (event.action)

@@ -214,6 +214,8 @@ QStringList CommandField::candidates() const {
     for (const raft::Host& host : session_.cluster().hosts())
         host.store.keys().forEach([&keys](const std::string& key, const std::string&) { keys.insert(key); });
     QStringList lines;
+    // A list with nothing to add would only swallow the click on Send.
+    keys.erase(line.mid(space + 1).toStdString());
     for (const std::string& key : keys)
         lines += line.left(space + 1) + QString::fromStdString(key);
     return lines;

@@ -8,7 +8,7 @@
 
 namespace raftarium {
 
-void offerJointConsensus(Session& session, QWidget& window, const std::function<void()>& then) {
+void offerJointConsensus(Session& session, Player& player, QWidget& window, const std::function<void()>& then) {
     auto* question = makeMessageBox(
         "jointQuestion", QMessageBox::Question, ConfigurationDialog::tr("Change configuration"),
         ConfigurationDialog::tr("Membership changes are off in this run. Switch joint consensus on?"), &window);
@@ -22,12 +22,13 @@ void offerJointConsensus(Session& session, QWidget& window, const std::function<
         if (session.act(options))
             then();
     });
+    player.hold(question);
     question->open();
 }
 
 void askConfiguration(Session& session, Player& player, ActionMenus& menus, QWidget& window) {
     if (hasNoWayToChange(session.cluster())) {
-        offerJointConsensus(session, window, [&] { askConfiguration(session, player, menus, window); });
+        offerJointConsensus(session, player, window, [&] { askConfiguration(session, player, menus, window); });
         return;
     }
     const QString why = whyNoChanges(session.cluster());

@@ -11,6 +11,6 @@ namespace raftarium {
 void askConfiguration(Session& session, Player& player, ActionMenus& menus, QWidget& window);
 
 /// Asks whether to switch joint consensus on, and calls `then` once it is.
-void offerJointConsensus(Session& session, QWidget& window, const std::function<void()>& then);
+void offerJointConsensus(Session& session, Player& player, QWidget& window, const std::function<void()>& then);
 
 } // namespace raftarium

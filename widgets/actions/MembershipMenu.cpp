@@ -37,7 +37,7 @@ void ActionMenus::addChange(QMenu& menu, const QString& text, const raft::Action
     const raft::Options& options = session_.cluster().options();
     if (hasNoWayToChange(session_.cluster()) && !target.voters.empty()) {
         menu.addAction(text, this, [this, change = scene::changeTo(target, true)] {
-            offerJointConsensus(session_, *dialogs_, [this, change] { session_.act(change); });
+            offerJointConsensus(session_, player_, *dialogs_, [this, change] { session_.act(change); });
         });
         return;
     }

@@ -410,7 +410,7 @@ bool ExportSource::isAboutValues() const {
         const auto* submit = each.action.as<raft::action::Submit>();
         return each.event >= from_ && each.event < to_ &&
                (each.action.is<raft::action::Read, raft::action::TakeSnapshot>() ||
-                (submit && submit->command.kind == raft::CommandKind::compareAndSet));
+                (submit && submit->command.kind != raft::CommandKind::set && !submit->command.key.empty()));
     };
     return isAboutApplyingAgain_ ||
            (tellsOwnStory() && std::ranges::any_of(timeline_.history(branch_).actions(), needsValues));
@@ -638,6 +638,18 @@ scene::Stretch ExportSource::stretch(raft::EventIndex from, raft::EventIndex to)
     return {begin, end + std::max<raft::Time>(1, (end - begin) / 50)};
 }
 
+/// The sentences that are due by the end of this second, for somebody who reads at the usual pace. All for 0.
+static scene::SlideText sentencesBy(int second, scene::SlideText text) {
+    double begins = 0;
+    for (scene::SlideParagraph& each : text) {
+        if (second == 0 || each.style != scene::SlideParagraph::Style::strong)
+            continue;
+        if (std::exchange(begins, begins + scene::readingTime(each.text)) >= second)
+            each.text.clear();
+    }
+    return text;
+}
+
 scene::Sheet ExportSource::frame(const scene::VideoScript& video, std::size_t number, const scene::SheetLook& look) {
     const scene::VideoFrame& shown = video.frames[number];
     goToFrame(momentOf(video, number).branch, shown);
@@ -669,7 +681,7 @@ scene::Sheet ExportSource::frame(const scene::VideoScript& video, std::size_t nu
         words.text = isSameMoment ? video.texts[next->text - 1] : scene::SheetText{words.text->below};
     }
     if (look.slide && words.text && showsStory())
-        words.slide = slideTextOf(*words.text);
+        words.slide = sentencesBy(shown.secondOfText, slideTextOf(*words.text));
     return maker_.sheet(own, words, state);
 }
 

@@ -264,7 +264,11 @@ Steps withoutRepeatedRepairs(const Steps& steps, const IsPinned& isPinned) {
         const StoryStep* next = i + 1 < steps.size() ? &steps[i + 1] : nullptr;
         const bool isCovered =
             next && step.text.source == kLastMessage && next->kind == Kind::caughtUp && next->servers == step.servers;
-        if ((!isCovered && !isStraggler(step, result)) || isPinned(step.event))
+        // All that it still lacked was the entry of a change. Its commands were needed for the commit before.
+        const bool isOfChange = step.text.source == kHasCaughtUp && step.text.next.empty() && next &&
+                                next->text.source == kChangeCommitted && i > 0 && steps[i - 1].kind == Kind::committed &&
+                                std::ranges::contains(step.commands, steps[i - 1].commands.back());
+        if ((!isCovered && !isOfChange && !isStraggler(step, result)) || isPinned(step.event))
             result.push_back(step);
     }
     return result;
@@ -304,6 +308,14 @@ void leaveOutDisk(Text& text) {
         text.next.front().source = kIsFollowerNow;
 }
 
+/// Why a command is stuck need not be said right after the step that has given that reason.
+void leaveOutKnownObstacle(StoryStep& step, const StoryStep& before) {
+    std::vector<Text>& asides = step.text.next;
+    if (step.kind == Kind::stuck && asides.size() > 1 && asides.front().source == kOnlyAppends &&
+        std::ranges::contains(before.text.next, asides[1]))
+        asides.resize(1);
+}
+
 /// Leaves out what an earlier step has said, and an aside that would stand before the news.
 Steps withShortTexts(Steps steps, const Cluster& end) {
     const bool hasRandomTimeouts = end.timing().electionTimeout.low < end.timing().electionTimeout.high;
@@ -331,6 +343,8 @@ Steps withShortTexts(Steps steps, const Cluster& end) {
                               Text(kCannotCommit, each.arguments)) > 0;
         };
         std::erase_if(text.next, isCounted);
+        if (i > 0)
+            leaveOutKnownObstacle(steps[i], steps[i - 1]);
         // A command that waits behind a change is stuck for the same reason, which the next step gives.
         if (i + 1 < steps.size() && steps[i].kind == Kind::stuck && steps[i + 1].text.source == kChangeIsStuck)
             std::erase_if(text.next, [&next = steps[i + 1].text.next](const Text& each) {
@@ -566,8 +580,8 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
     if (standing.empty() || end.eventCount() == 0 || std::any_of(steps.begin(), steps.end(), isViolation) ||
         (!steps.empty() && steps.back().event + 1 >= end.eventCount()))
         return;
-    // That all is well would be the wrong moral.
-    if (!steps.empty() && says(steps.back().text, kRetryMisleads))
+    // That all is well would be the wrong moral. Whoever ends on a read wants to show its answer.
+    if (!steps.empty() && (says(steps.back().text, kRetryMisleads) || steps.back().kind == Kind::read))
         return;
     if (const Text first = firstSentenceOf(standing);
         !steps.empty() && std::count(steps.back().text.next.begin(), steps.back().text.next.end(), first) > 0)

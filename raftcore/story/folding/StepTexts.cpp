@@ -3,6 +3,7 @@
 
 #include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/CommitReasons.h"
+#include "raftcore/story/Elections.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Retries.h"
@@ -60,7 +61,8 @@ Keeping keepingOf(const StoryStep& step) {
     if (step.isAction() || step.text.source == kSent || tellsSendingAndCommit(step) ||
         step.text.source == kChangeIsStuck || tellsOutcomeOfRetry(step.text))
         return Keeping::longest;
-    if (step.text.source == kLosesQuorum)
+    // Without the second, a learner would seem to vote, or to win, in what disturbs the change.
+    if (step.text.source == kLosesQuorum || (says(step.text, kCountsAsVoter) && step.kind == Kind::configuration))
         return Keeping::usually;
     // A leader's stepping down is the cause of the next election.
     const bool isOnWay =
@@ -258,7 +260,8 @@ static Text shortActionOf(const StoryStep& step) {
             each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer ||
             each.source == kHeldUnknown || each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm ||
             each.source == kOneRejoins || each.source == kSeveralRejoin || each.source == kIsOnlyLearner ||
-            each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware)
+            each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware || each.source == kChangeIsOpen || each.source == kVoteComesTooLate ||
+            each.source == kVotesComeTooLate)
             addSentences(text, each);
     }
     return text;
@@ -310,7 +313,7 @@ Text shortestTextOf(const StoryStep& step) {
         return {QT_TRANSLATE_NOOP("text", "%1 no longer counts itself, but leads until the change is committed."),
                 text.arguments};
     if (text.source == kEndsJoint)
-        return text;
+        return says(step.text, kCountsAsVoter) ? step.text.next.front() : text;
     if (step.kind == Kind::leader)
         return shortVictoryOf(step);
     if (text.source == kChangeCommitted || tellsWholeChange(step))

@@ -61,9 +61,22 @@ TEST_F(CommandTest, ACommandGoesToTheLeaderAndItsAnswerIsShownWhenItComes) {
     EXPECT_EQ(answer(), QString()) << "nobody has asked for anything yet";
 }
 
+TEST_F(CommandTest, TheListOfCompletionsClosesOnceTheKeyIsWhole) {
+    electLeader();
+    submitAndWait("set xy 1");
+    key(Qt::Key_Slash);
+    QTest::keyClicks(&field(), "del x");
+    QAbstractItemView* list = field().completer()->popup();
+    ASSERT_TRUE(tests::eventually([list] { return list->isVisible(); }));
+
+    QTest::keyClicks(&field(), "y");
+
+    EXPECT_TRUE(tests::eventually([list] { return !list->isVisible(); })) << "it would swallow the click on Send";
+}
+
 TEST_F(CommandTest, SendingACommandClosesTheListOfCompletions) {
     electLeader();
-    submitAndWait("set x 1");
+    submitAndWait("set xy 1");
     key(Qt::Key_Slash);
     QTest::keyClicks(&field(), "get x");
     QAbstractItemView* list = field().completer()->popup();

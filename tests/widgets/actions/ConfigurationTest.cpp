@@ -338,6 +338,8 @@ TEST_F(WindowTest, ChangeConfigurationOffersToSwitchJointConsensusOn) {
     ASSERT_FALSE(cluster().options().jointConsensus);
 
     chooseFromBar("Cluster", {"Membership", "Change configuration…"});
+    ASSERT_NE(find<QMessageBox>("jointQuestion"), nullptr);
+    EXPECT_TRUE(player().isHeld()) << "the run would go on behind the question";
     pressButton(find<QMessageBox>("jointQuestion"), "Switch it on");
 
     EXPECT_TRUE(cluster().options().jointConsensus);

@@ -256,4 +256,31 @@ TEST_F(ChangeScenes, AWriteAfterAChangeToOneVoterIsNotSaidToBeDuringIt) {
     EXPECT_FALSE(has(texts(), "during the change")) << raft::listOf(texts(), "\n");
 }
 
+class StalledRemoval : public ActedScenes {
+protected:
+    StalledRemoval() {
+        settings_.endsOnOutcome = true;
+        act(R"({"at": 250, "do": "stop", "server": 1},
+               {"at": 300, "do": "changeConfiguration", "voters": [1, 3], "method": "joint"}, )" +
+                write(400, "x=2") + R"(, {"at": 600, "do": "restart", "server": 1})",
+            85, 3, R"({"jointConsensus": true})");
+    }
+};
+
+TEST_F(StalledRemoval, TheOutageLastsUntilTheWriteIsCommitted) {
+    source_->go(stepWith("appends the new one").moment);
+    EXPECT_FALSE(source_->clientFacts().value().outage.value().isOver);
+    source_->go(stepWith("x=2 is committed").moment);
+    EXPECT_TRUE(source_->clientFacts().value().outage.value().isOver);
+}
+
+TEST_F(StalledRemoval, TheObstacleIsToldOnce) {
+    EXPECT_TRUE(has({stepWith("cannot commit the change").text}, "reaches only 1"));
+    EXPECT_EQ(stepWith("A client sends").text, "A client sends x=2 to S3. S3 appends it, but cannot commit it.");
+}
+
+TEST_F(StalledRemoval, AServerDoesNotCatchUpOnACommandAfterTheCommitThatNeededIt) {
+    EXPECT_FALSE(has(texts(), "caught up")) << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium

@@ -271,4 +271,11 @@ TEST_F(ClientScenes, ARewordedWriteKeepsItsBox) {
     EXPECT_TRUE(has(wordsOfFigure(), "client to S3: cart=3"));
 }
 
+TEST_F(ClientScenes, AReadAfterADeletionShowsTheValuesAndEndsTheStory) {
+    act(write(250, "cfg=v1") + ", " + write(350, "del cfg") + ", " + write(500, "get cfg"), 80);
+    EXPECT_TRUE(source_->isAboutValues());
+    EXPECT_TRUE(has({texts().back()}, "finds no value")) << texts().back();
+    EXPECT_FALSE(has(wordsOfSlides(), "−cfg"));
+}
+
 } // namespace raftarium

@@ -47,7 +47,7 @@ TEST_F(MachineScenes, ARunningServerThatLosesItsDiskIsSaidToGoDown) {
 TEST_F(MachineScenes, TheHeartbeatsOfALeaderWithAFullDiskAreNotSaidToReachAStoppedServer) {
     act(R"({"at": 300, "do": "stop", "server": 1}, {"at": 400, "do": "disk", "server": 3, "state": "full"})", 50);
     EXPECT_TRUE(has(texts(), "is full"));
-    EXPECT_FALSE(has(texts(), "still reach the others"));
+    EXPECT_FALSE(has(texts(), "still get heartbeats"));
 }
 
 } // namespace raftarium

@@ -261,4 +261,9 @@ TEST_F(MessageScenes, AMessageThatIsAboutToBeDroppedDoesNotSeemToArrive) {
     EXPECT_FALSE(again.front().isPending);
 }
 
+TEST_F(MessageScenes, ADroppedAnswerToAHeartbeatIsCalledSo) {
+    act(R"({"at": 200, "do": "drop", "message": "AppendEntriesReply", "to": 3})", 25);
+    EXPECT_TRUE(has(texts(), "An answer to a heartbeat from")) << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium

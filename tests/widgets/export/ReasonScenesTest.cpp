@@ -230,4 +230,22 @@ TEST_F(ReasonScenes, AWriteBehindAStuckNewMemberIsStuckToo) {
     EXPECT_LT(figure.find("sends x=2"), figure.find("S1 restarts")) << figure;
 }
 
+TEST_F(ReasonScenes, ACommitHasItsReasonEvenAfterAStaleRead) {
+    act(R"({"event": 19, "time": 316066, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 25, "time": 336371, "do": "stop", "server": 3},
+           {"event": 46, "time": 678908, "do": "read", "key": "x", "server": 1, "mode": "local"}, )" +
+            write(808, "y=2"),
+        75);
+    EXPECT_TRUE(has(texts(), "finds no value"));
+    EXPECT_TRUE(has(texts(StepsFor::figure), "The earlier commit of x=1 has survived."));
+}
+
+TEST_F(ReasonScenes, TheVotesOnTheirWayToACrashedCandidateAreNamedInAFigure) {
+    act(R"({"event": 28, "time": 287443, "do": "submit", "server": "leader", "command": "set x 1"},
+           {"event": 82, "time": 499590, "do": "stop", "server": 3}, {"event": 90, "time": 654960, "do": "stop", "server": 2}, )" +
+            write(960, "x=2") + R"(, {"at": 1156, "do": "restart", "server": 2})",
+        188, 5);
+    expectEverywhere("The votes of S1 and S5 come too late.");
+}
+
 } // namespace raftarium

@@ -143,4 +143,22 @@ TEST_F(VideoScenes, ARepeatedCommandIsNotAlsoSaidToHaveSurvived) {
     EXPECT_FALSE(stepWith("so the retry fails").text.contains("survived"));
 }
 
+TEST_F(VideoScenes, ALongTextOverAStillPictureAppearsSentenceBySentence) {
+    settings_.endsOnOutcome = true;
+    act(write(250, "x=1") + R"(, {"at": 350, "do": "stop", "server": 1}, {"do": "stop", "server": 2},
+                                 {"at": 400, "do": "read", "key": "x", "server": 3, "mode": "local"})",
+        45);
+    const scene::VideoScript video = gif();
+    const scene::SheetLook look = source_->videoLook(video, {960, 540}, formatOf("a.gif")->parts);
+    std::vector<bool> hasReason;
+    for (std::size_t i = 0; i < video.frames.size(); ++i) {
+        if (video.texts[video.frames[i].text - 1].main.starts_with("A client reads"))
+            hasReason.push_back(has(wordsOn(source_->frame(video, i, look)), "local"));
+    }
+    ASSERT_FALSE(hasReason.empty());
+    EXPECT_FALSE(hasReason.front());
+    EXPECT_TRUE(hasReason[hasReason.size() / 2]);
+    EXPECT_TRUE(std::ranges::is_sorted(hasReason));
+}
+
 } // namespace raftarium

@@ -95,7 +95,7 @@ TEST_F(WaitingScenes, AVideoShowsADelayedMessageBesideTheTextOfItsArrival) {
 
 TEST_F(WaitingScenes, TheHeartbeatsOfADeafLeaderAreDrawn) {
     act(R"({"at": 340, "do": "block", "to": 3}, )" + write(420, "x=1"), 70);
-    const std::vector<scene::FigureArrow> arrows = arrowsOfStep("Its heartbeats still reach");
+    const std::vector<scene::FigureArrow> arrows = arrowsOfStep("still get heartbeats");
     ASSERT_EQ(arrows.size(), 2U);
     for (const scene::FigureArrow& each : arrows)
         EXPECT_TRUE(each.message.message->isHeartbeat() && each.message.message->from == 3 && !each.isLost);
@@ -130,9 +130,9 @@ TEST_F(WaitingScenes, FullDisksAreNotCalledMissingAnswers) {
 TEST_F(WaitingScenes, ALeaderWithAFullDiskWaitsForAnOperator) {
     act(R"({"at": 330, "do": "disk", "server": 3, "state": "full"}, {"at": 700, "do": "transfer", "to": 1})", 80, 3,
         R"({"leadershipTransfer": true})");
-    expectEverywhere("so it can take no more commands. Its heartbeats still reach the others");
+    expectEverywhere("so it can take no more commands. The others still get heartbeats");
     expectEverywhere("An operator asks S3 to transfer its leadership to S1.");
-    EXPECT_EQ(arrowsOfStep("Its heartbeats still reach").size(), 2U);
+    EXPECT_EQ(arrowsOfStep("still get heartbeats").size(), 2U);
 }
 
 TEST_F(WaitingScenes, OnlyAVeryFastClockIsSaidToOutrunTheHeartbeats) {

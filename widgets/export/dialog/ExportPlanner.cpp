@@ -135,7 +135,8 @@ std::optional<std::size_t> PlannedExport::frameOf(const ExportedStep& step) cons
         return std::nullopt;
     const scene::VideoScript& video = clips.all.front().script;
     for (std::size_t i = 1; i < video.frames.size(); ++i) {
-        if (video.texts[video.frames[i].text - 1].main == step.text && source->momentOf(video, i) == step.moment)
+        if (video.texts[video.frames[i].text - 1].main == step.text && video.frames[i].secondOfText == 0 &&
+            source->momentOf(video, i) == step.moment)
             return i;
     }
     return std::nullopt;

@@ -28,6 +28,9 @@ static std::string labelOfConfiguration(const raft::Cluster& cluster, const raft
         voters == members.voters ? before->learners.without(members.members()) : voters.without(members.voters);
     if (added.size() > 1 || gone.size() > 1)
         return {};
+    // A voter that becomes a learner does not leave.
+    if (added.empty() && !gone.empty() && members.learners.contains(*gone.begin()))
+        return "learner";
     return (gone.empty() ? "" : "−" + cluster.nameOf(*gone.begin())) +
            (added.empty() ? "" : "+" + cluster.nameOf(*added.begin()));
 }
@@ -36,9 +39,10 @@ std::string storyLabel(const raft::Cluster& cluster, const raft::ServerState& se
     const raft::Log& log = server.persistent.log;
     if (log.at(index).configuration())
         return labelOfConfiguration(cluster, log, index);
-    // Nothing in an export explains "x?".
-    if (const raft::Command* command = log.at(index).command(); command && command->kind == raft::CommandKind::get)
-        return "get " + command->key;
+    // Nothing in an export explains "x?", and "−x" would look like a server that is removed.
+    const raft::Command* command = log.at(index).command();
+    if (command && (command->kind == raft::CommandKind::get || command->kind == raft::CommandKind::del))
+        return (command->kind == raft::CommandKind::get ? "get " : "del ") + command->key;
     return shortCommand(log.at(index));
 }
 

@@ -48,6 +48,8 @@ struct VideoFrame {
     std::size_t ending = 0;
     /// See `MessageFact::towardsLoss`.
     double towardsLoss = 0;
+    /// While a long text appears sentence by sentence, the second of that, from 1. 0 once the whole text is shown.
+    int secondOfText = 0;
 
     friend bool operator==(const VideoFrame&, const VideoFrame&) = default;
 };

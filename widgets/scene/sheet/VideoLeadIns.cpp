@@ -40,10 +40,11 @@ static void addCatchingUp(const raft::Timeline& timeline, raft::EventIndex from,
         const raft::Text text(QT_TRANSLATE_NOOP("text", "%1 gets the missing entries in order."),
                               {cursor.cluster().nameOf(follower)});
         // Without its messages, the entries would come from nowhere.
-        return texts.push_back({.events = event + 1,
-                                .text = words.say(text),
-                                .isAside = true,
-                                .brief = words.say({QT_TRANSLATE_NOOP("text", "%1 gets the entries."), text.arguments})});
+        return texts.push_back(
+            {.events = event + 1,
+             .text = words.say(text),
+             .isAside = true,
+             .brief = words.say({QT_TRANSLATE_NOOP("text", "%1 gets the entries."), text.arguments})});
     }
 }
 

@@ -84,6 +84,23 @@ int roundOf(Cut cut, const ScriptStep& step) {
     return 7 + static_cast<int>(parts.keeping);
 }
 
+/// A video looks hung if nothing changes for the whole of a long text. So such a text is not all there at once.
+void spreadLongTexts(std::vector<VideoFrame>& frames, int rate) {
+    constexpr int kShortestSpread = 5;
+    constexpr double kShareOfStill = 0.75;
+    for (auto first = frames.begin(); first != frames.end();) {
+        const auto moves = [&first](const VideoFrame& each) {
+            return each.text != first->text || each.time != first->time;
+        };
+        const std::ptrdiff_t still = std::find_if(first, frames.end(), moves) - first;
+        for (int i = 0;
+             still >= std::ptrdiff_t{kShortestSpread} * rate && i < kShareOfStill * static_cast<double>(still); ++i)
+            first[i].secondOfText = 1 + i / rate;
+        first = std::find_if(first, frames.end(),
+                             [text = first->text](const VideoFrame& each) { return each.text != text; });
+    }
+}
+
 class StepsScript {
 public:
     StepsScript(raft::Timeline& timeline, const ScriptPlan& plan, const Words& words)
@@ -509,6 +526,7 @@ private:
             return;
         for (const Beat& beat : beats_)
             writer.play(beat, speedOf(beat));
+        spreadLongTexts(script.frames, plan_.rate);
         const auto isDelay = [&script](const raft::PlacedAction& each) {
             return each.event < script.to && each.action.is<raft::action::Delay>();
         };
