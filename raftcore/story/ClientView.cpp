@@ -44,9 +44,7 @@ ClientView::ClientView(const Timeline& timeline, BranchId branch, EventIndex fro
         followOutdatedReads(cursor.cluster());
         if ((event.record.marks & mark::kCommit) != 0 && !requests_.empty())
             addAnswersOfCommit(cursor.cluster());
-        const bool isWorking =
-            canCommitWrites(cursor.cluster()) &&
-            (wasWorking || !hasWaitingWrite(cursor.cluster()));
+        const bool isWorking = canCommitWrites(cursor.cluster()) && (wasWorking || !hasWaitingWrite(cursor.cluster()));
         followOutages(event, cursor.cluster(), std::exchange(wasWorking, isWorking), isWorking);
     }
     // People change several things while the clock stands still. No client notices what lies between, nor the few
@@ -171,8 +169,9 @@ ClientFacts ClientView::factsOf(const Cluster& cluster, Time time) const {
             return old.request.status == RequestStatus::refused && request.command->kind != CommandKind::get &&
                    request.status != RequestStatus::refused && *old.request.command == *request.command;
         });
-        if (request.status == RequestStatus::answered && request.command->kind == CommandKind::set &&
-            hasChangedSince(request.endedIn, cluster))
+        const bool isPlainWrite =
+            request.command->kind == CommandKind::set || request.command->kind == CommandKind::del;
+        if (request.status == RequestStatus::answered && isPlainWrite && hasChangedSince(request.endedIn, cluster))
             continue;
         // Its server has the new value by now, and must not seem to be still wrong.
         if (traced.caughtUpAfter <= cluster.eventCount())

@@ -21,8 +21,11 @@ static Text refusalText(const Telling& telling, const Request& request) {
     // With a leader, a follower would serve this read.
     if (request.read == ReadMode::readIndex && telling.reason(Reason::readRefused) && request.hint == 0)
         return {QT_TRANSLATE_NOOP("text", "%1 refuses, because it knows no leader to ask."), {telling.name()}};
-    if (request.hint == 0 || request.hint == telling.host->id())
-        return {kRefusesWithoutLeader, {telling.name()}};
+    if (request.hint == 0 || request.hint == telling.host->id()) {
+        Text text(kRefusesWithoutLeader, {telling.name()});
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 knows no leader."), text.arguments});
+        return text;
+    }
     const std::vector<std::string> names{telling.name(), telling.cluster.nameOf(request.hint)};
     Text text(kRedirects, names);
     const Host* named = telling.cluster.findHost(request.hint);
@@ -199,7 +202,7 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
         if (isStale && latest.value.kind == ResultKind::value)
             addSentences(text,
                          {QT_TRANSLATE_NOOP("text", "That is out of date: %1 was already %2 when the client asked."),
-                          {key, valueOf(latest.value)}});
+                          {key, valueName(latest.value.value.text())}});
         else if (isStale)
             addSentences(text, QT_TRANSLATE_NOOP("text", "That is out of date."));
         const Log& log = telling.cluster.server(request.server).persistent.log;

@@ -602,6 +602,8 @@ void Commands::tellLost(const Telling& telling, const std::vector<Key>& keys, bo
                       QT_TRANSLATE_NOOP("text", "%1 are lost: different entries are committed in their places."), names)
             : counted(lost.size(), kIsHeldNowhere,
                       QT_TRANSLATE_NOOP("text", "%1 are lost: no server holds them any more."), names);
+    if (isReplaced && lost.size() > 1 && lost.front().index == lost.back().index)
+        text.source = QT_TRANSLATE_NOOP("text", "%1 are lost: another entry is committed at their index.");
     // No step tells of a no-op, so the reader would look for another command.
     if (isReplaced && lost.size() == 1 && !others.empty() && others.front().entry.kind() == EntryKind::noOp &&
         lost.front().entry.command()->isNamed())

@@ -84,7 +84,7 @@ inline constexpr const char* kInstallsSnapshot =
     QT_TRANSLATE_NOOP("text", "%1 installs the snapshot up to entry %2, and still lacks what came after it.");
 inline constexpr const char* kGoesDown = QT_TRANSLATE_NOOP("text", "%1 goes down.");
 inline constexpr const char* kHeartbeatsGoOn =
-    QT_TRANSLATE_NOOP("text", "The others still get heartbeats, so they begin no election.");
+    QT_TRANSLATE_NOOP("text", "The followers still get heartbeats, so they begin no election.");
 inline constexpr const char* kCopiesOnlyTo =
     QT_TRANSLATE_NOOP("text", "%1 can copy it only to %2, and so cannot commit it.");
 inline constexpr const char* kCopiesSeveralOnlyTo =

@@ -9,15 +9,20 @@
 
 namespace raft::story {
 
-/// What each server that catches up in these steps has deleted for that. Empty if it is not the same for all.
-static std::string deletedByAll(StepRun run) {
+/// Says what the servers that catch up in these steps have deleted for that. Where that differs, it names only two.
+static Text deletionsText(StepRun run) {
     std::set<std::string> all;
+    Text each;
     for (const StoryStep& step : run) {
-        const std::vector<Text>& asides = step.text.next;
-        if (step.kind == StoryKind::caughtUp)
-            all.insert(!asides.empty() && asides.front().source == kHasDeleted ? asides.front().arguments.back() : "");
+        if (step.kind != StoryKind::caughtUp)
+            continue;
+        const bool hasDeleted = !step.text.next.empty() && step.text.next.front().source == kHasDeleted;
+        all.insert(hasDeleted ? step.text.next.front().arguments.back() : "");
+        addSentences(each, hasDeleted ? step.text.next.front() : Text());
     }
-    return all.size() == 1 ? *all.begin() : std::string();
+    if (all.size() == 1 && !each.empty())
+        return {QT_TRANSLATE_NOOP("text", "They have deleted %1 because of a conflict."), {*all.begin()}};
+    return each.next.size() < 2 ? each : Text();
 }
 
 /// Says what several servers have got, if nothing else is said of them. Where that differs, it names only two.
@@ -97,8 +102,8 @@ static StoryStep repairsAsOne(StepRun run, const Cluster& names) {
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});
     if (repaired.size() > 1 && lost.empty() && parts.empty())
         addSentences(all.text, gainsText(run));
-    if (const std::string commands = deletedByAll(run); repaired.size() > 1 && lost.empty() && !commands.empty())
-        addSentences(all.text, {QT_TRANSLATE_NOOP("text", "They have deleted %1 because of a conflict."), {commands}});
+    if (repaired.size() > 1 && lost.empty())
+        addSentences(all.text, deletionsText(run));
     if (repaired.size() > 1 && says(run.back().text, kWaitsForNewEntry))
         addSentences(all.text, run.back().text.next.back());
     if (lost.size() == 1)

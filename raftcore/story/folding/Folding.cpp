@@ -266,7 +266,8 @@ Steps withoutRepeatedRepairs(const Steps& steps, const IsPinned& isPinned) {
             next && step.text.source == kLastMessage && next->kind == Kind::caughtUp && next->servers == step.servers;
         // All that it still lacked was the entry of a change. Its commands were needed for the commit before.
         const bool isOfChange = step.text.source == kHasCaughtUp && step.text.next.empty() && next &&
-                                next->text.source == kChangeCommitted && i > 0 && steps[i - 1].kind == Kind::committed &&
+                                next->text.source == kChangeCommitted && i > 0 &&
+                                steps[i - 1].kind == Kind::committed &&
                                 std::ranges::contains(step.commands, steps[i - 1].commands.back());
         if ((!isCovered && !isOfChange && !isStraggler(step, result)) || isPinned(step.event))
             result.push_back(step);

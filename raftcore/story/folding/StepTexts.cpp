@@ -260,8 +260,8 @@ static Text shortActionOf(const StoryStep& step) {
             each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer ||
             each.source == kHeldUnknown || each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm ||
             each.source == kOneRejoins || each.source == kSeveralRejoin || each.source == kIsOnlyLearner ||
-            each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware || each.source == kChangeIsOpen || each.source == kVoteComesTooLate ||
-            each.source == kVotesComeTooLate)
+            each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware || each.source == kChangeIsOpen ||
+            each.source == kVoteComesTooLate || each.source == kVotesComeTooLate)
             addSentences(text, each);
     }
     return text;

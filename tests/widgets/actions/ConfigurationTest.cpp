@@ -339,7 +339,7 @@ TEST_F(WindowTest, ChangeConfigurationOffersToSwitchJointConsensusOn) {
 
     chooseFromBar("Cluster", {"Membership", "Change configuration…"});
     ASSERT_NE(find<QMessageBox>("jointQuestion"), nullptr);
-    EXPECT_TRUE(player().isHeld()) << "the run would go on behind the question";
+    EXPECT_TRUE(window().workspace().player.isHeld()) << "the run would go on behind the question";
     pressButton(find<QMessageBox>("jointQuestion"), "Switch it on");
 
     EXPECT_TRUE(cluster().options().jointConsensus);

@@ -278,4 +278,19 @@ TEST_F(ClientScenes, AReadAfterADeletionShowsTheValuesAndEndsTheStory) {
     EXPECT_FALSE(has(wordsOfSlides(), "−cfg"));
 }
 
+TEST_F(ClientScenes, ANarrowCompareAndSetKeepsTheValueThatItExpects) {
+    act(write(300, "seat=free") + ", " + write(400, "cas seat free ann") + ", " + write(400, "cas seat free bob") + ", " +
+            write(550, "cas seat ann free") + ", " + write(700, "cas seat free bob"),
+        120);
+    settings_.paper = QSizeF(170, 0);
+    EXPECT_TRUE(std::ranges::contains(wordsOfFigure(), "→ann")) << raft::listOf(wordsOfFigure(), "\n");
+    EXPECT_FALSE(has(wordsOfFigure(), "…"));
+    EXPECT_FALSE(has(texts(StepsFor::figure), "wins term 1")) << "the first election is no turning point";
+}
+
+TEST_F(ClientScenes, ACandidateThatRefusesACommandIsSaidToKnowNoLeader) {
+    act(R"({"at": 170, "do": "submit", "server": 3, "command": "x=1"})", 12);
+    EXPECT_TRUE(has(texts(), "S3 does not lead, and refuses. It knows no leader.")) << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium

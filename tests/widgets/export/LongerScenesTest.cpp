@@ -444,7 +444,7 @@ TEST_F(LongerScenes, ALeaderThatHearsNothingIsTheSubjectAlsoOfAShortVideo) {
            {"event": 92, "time": 1169940, "do": "submit", "server": "leader", "command": "set lock a"})",
         101, 3);
     EXPECT_EQ(source_->title(), "A server that can send, but not receive");
-    EXPECT_TRUE(has(textsOfGif(), "The others still get heartbeats"));
+    EXPECT_TRUE(has(textsOfGif(), "The followers still get heartbeats"));
 }
 
 TEST_F(LongerScenes, BesideAPlannedShutdownNoStopIsCalledACrash) {

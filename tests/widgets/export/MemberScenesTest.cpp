@@ -213,7 +213,8 @@ TEST_F(MemberScenes, ANewVoterIsSaidToBeOneBeforeItWins) {
            {"event": 58, "time": 3013718, "do": "setOptions", "jointConsensus": true},
            {"do": "changeConfiguration", "voters": [1, 2], "method": "joint"},
            {"event": 90, "time": 3248439, "do": "addServer", "server": 3, "voting": true},
-           {"event": 149, "time": 3480704, "do": "stop", "server": 1}, )" + write(4'020, "x=2"),
+           {"event": 149, "time": 3480704, "do": "stop", "server": 1}, )" +
+            write(4'020, "x=2"),
         216, 1);
     expectEverywhere("S3 now counts as a voter.");
     expectEverywhere("The change of members is not committed yet.");

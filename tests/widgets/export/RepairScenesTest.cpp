@@ -196,4 +196,17 @@ TEST_F(RepairScenes, SeveralStuckCommandsAreInThePlural) {
         << raft::listOf(texts(), "\n");
 }
 
+TEST_F(RepairScenes, OldLeadersThatDeleteDifferentCommandsAreEachSaidTo) {
+    settings_.endsOnOutcome = true;
+    act(R"({"event": 38, "time": 338961, "do": "partition", "groups": [[3]]}, {"do": "submit", "server": 3, "command": "x=1"},
+           {"event": 101, "time": 638346, "do": "partition", "groups": [[1], [2, 4, 5], [3]]},
+           {"do": "submit", "server": 1, "command": "x=2"},
+           {"event": 245, "time": 1140139, "do": "submit", "server": "leader", "command": "x=3"},
+           {"event": 305, "time": 1283135, "do": "healAll"})",
+        322, 5);
+    expectEverywhere("x=1 and x=2 are lost: another entry is committed at their index.");
+    expectEverywhere("S3 has deleted x=1 and x=2");
+    EXPECT_FALSE(has(textsOfGif(), "S3 gets the")) << "that entry comes from the other old leader";
+}
+
 } // namespace raftarium

@@ -130,7 +130,7 @@ TEST_F(WaitingScenes, FullDisksAreNotCalledMissingAnswers) {
 TEST_F(WaitingScenes, ALeaderWithAFullDiskWaitsForAnOperator) {
     act(R"({"at": 330, "do": "disk", "server": 3, "state": "full"}, {"at": 700, "do": "transfer", "to": 1})", 80, 3,
         R"({"leadershipTransfer": true})");
-    expectEverywhere("so it can take no more commands. The others still get heartbeats");
+    expectEverywhere("so it can take no more commands. The followers still get heartbeats");
     expectEverywhere("An operator asks S3 to transfer its leadership to S1.");
     EXPECT_EQ(arrowsOfStep("still get heartbeats").size(), 2U);
 }

@@ -111,24 +111,40 @@ static std::string fittingWords(std::string_view words, double room, Font font, 
     return room < kLeastCut * font.size ? std::string() : elided(measure, words, font, room + 0.01);
 }
 
-/// Writes a key above its value, or a first word above the rest, and returns whether it has. Lines that are too long
-/// are cut if `mayCut`, and otherwise nothing is written.
+/// Returns whether it has written them. Lines that are too long are cut if `mayCut`, and otherwise nothing is written.
+static bool writeLines(Sketch& sketch, const Rect& cell, const std::string& first, const std::string& second, Font font,
+                       Color ink, bool mayCut) {
+    const double room = cell.width - kCellPadding / 2;
+    if (cell.height < 2.3 * font.size ||
+        (!mayCut && std::max(sketch.measure().width(first, font), sketch.measure().width(second, font)) > room))
+        return false;
+    const Point half{0, 0.56 * font.size};
+    sketch.centeredText(cell.center() - half, elided(sketch.measure(), first, font, room), font, ink);
+    sketch.centeredText(cell.center() + half, elided(sketch.measure(), second, font, room), font, ink);
+    return true;
+}
+
+/// Writes the value that a compare-and-set expects above its new one. Those two matter more than its key.
+static bool writeSwap(Sketch& sketch, const Rect& cell, std::string_view words, Font font, Color ink) {
+    const std::size_t arrow = words.find("→");
+    const std::size_t space = words.find(' ');
+    return arrow != std::string_view::npos && space < arrow &&
+           writeLines(sketch, cell, std::string(words.substr(space + 1, arrow - space - 1)),
+                      std::string(words.substr(arrow)), font, ink, false);
+}
+
+/// Writes a key above its value, or a first word above the rest, as `writeLines` does.
 static bool writeInTwoLines(Sketch& sketch, const Rect& cell, std::string_view words, Font font, Color ink,
                             bool mayCut) {
     const std::size_t sign = words.find_first_of("= ");
-    if (sign == std::string_view::npos || cell.height < 2.3 * font.size)
+    if (sign == std::string_view::npos)
         return false;
     const double room = cell.width - kCellPadding / 2;
     // The sign goes with the value if the key needs the whole line.
     const bool signGoesDown = words[sign] == '=' && sketch.measure().width(words.substr(0, sign + 1), font) > room;
     const std::string first(words.substr(0, words[sign] == '=' && !signGoesDown ? sign + 1 : sign));
     const std::string second(words.substr(signGoesDown ? sign : sign + 1));
-    if (!mayCut && std::max(sketch.measure().width(first, font), sketch.measure().width(second, font)) > room)
-        return false;
-    const Point half{0, 0.56 * font.size};
-    sketch.centeredText(cell.center() - half, elided(sketch.measure(), first, font, room), font, ink);
-    sketch.centeredText(cell.center() + half, elided(sketch.measure(), second, font, room), font, ink);
-    return true;
+    return writeLines(sketch, cell, first, second, font, ink, mayCut);
 }
 
 /// The same, with a small term in a field before the two lines.
@@ -161,6 +177,9 @@ static void writeCell(Sketch& sketch, const Rect& cell, raft::Term number, std::
     const std::string shown = fittingWords(words, room, fonts.commandFont(), measure);
     if (fonts.command > 0 && shown != words &&
         writeTermAndTwoLines(sketch, cell, term, words, fonts.commandFont(), ink))
+        return;
+    const bool lacksExpected = shown.empty() || shown.contains("…") || shown.starts_with("→");
+    if (term.empty() && lacksExpected && fonts.command > 0 && writeSwap(sketch, cell, words, fonts.commandFont(), ink))
         return;
     // Without its term, the cell would be blank, or its bare value would be taken for that of the key beside it.
     if (term.empty() && (shown.empty() || shown.starts_with('=')) && fonts.command > 0 &&

@@ -34,8 +34,12 @@ static void addCatchingUp(const raft::Timeline& timeline, raft::EventIndex from,
     };
     if (!grows(last))
         return;
+    // What an earlier leader sends is no part of that.
+    const auto termAfter = [&](raft::EventIndex event) {
+        return timeline.history().stateAfter(event + 1).server(follower).persistent.currentTerm;
+    };
     for (raft::EventIndex event = std::max(from, last - std::min(last, kFarthest)); event < last; ++event) {
-        if (!grows(event))
+        if (!grows(event) || termAfter(event) != termAfter(last))
             continue;
         const raft::Text text(QT_TRANSLATE_NOOP("text", "%1 gets the missing entries in order."),
                               {cursor.cluster().nameOf(follower)});
