@@ -79,10 +79,11 @@ Text lossText(const action::SetTiming& change, const Cluster& cluster) {
     const std::vector words{asFigure(decimalText(*change.loss, kCertain / 100)), cluster.nameOf(change.from),
                             cluster.nameOf(change.to)};
     if (change.from != 0 && change.to != 0)
-        return {*change.loss > 0 ? QT_TRANSLATE_NOOP("text", "The link from %2 to %3 now loses %1% of its messages.")
-                                 : QT_TRANSLATE_NOOP("text", "The link from %2 to %3 is reliable again."),
+        return {*change.loss > 0
+                    ? QT_TRANSLATE_NOOP("text", "The link from %2 to %3 now loses %1 percent of its messages.")
+                    : QT_TRANSLATE_NOOP("text", "The link from %2 to %3 is reliable again."),
                 words};
-    return {*change.loss > 0 ? QT_TRANSLATE_NOOP("text", "The network now loses %1% of its messages.")
+    return {*change.loss > 0 ? QT_TRANSLATE_NOOP("text", "The network now loses %1 percent of its messages.")
                              : QT_TRANSLATE_NOOP("text", "The network no longer loses messages at random."),
             words};
 }

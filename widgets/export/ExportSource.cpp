@@ -410,7 +410,8 @@ bool ExportSource::isAboutValues() const {
         const auto* submit = each.action.as<raft::action::Submit>();
         return each.event >= from_ && each.event < to_ &&
                (each.action.is<raft::action::Read, raft::action::TakeSnapshot>() ||
-                (submit && submit->command.kind != raft::CommandKind::set && !submit->command.key.empty()));
+                (submit && (submit->command.kind == raft::CommandKind::compareAndSet ||
+                            submit->command.kind == raft::CommandKind::del)));
     };
     return isAboutApplyingAgain_ ||
            (tellsOwnStory() && std::ranges::any_of(timeline_.history(branch_).actions(), needsValues));

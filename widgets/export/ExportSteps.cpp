@@ -48,7 +48,8 @@ raft::EventIndex turningPointOf(const Story& story, const raft::Timeline& timeli
         return each.kind == Kind::action || each.text.source == raft::story::kTimerRunsOut ||
                each.text.source == raft::story::kTimerRunsOutEarly;
     });
-    const auto command = std::ranges::find_if(story, [](const raft::StoryStep& each) { return !each.commands.empty(); });
+    const auto command =
+        std::ranges::find_if(story, [](const raft::StoryStep& each) { return !each.commands.empty(); });
     if (first == story.end())
         first = std::any_of(command, story.end(), std::mem_fn(&raft::StoryStep::isOutcome)) ? command : story.begin();
     else if (std::none_of(first, story.end(), std::mem_fn(&raft::StoryStep::isOutcome)))

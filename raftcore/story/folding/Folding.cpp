@@ -312,7 +312,9 @@ void leaveOutDisk(Text& text) {
 /// Why a command is stuck need not be said right after the step that has given that reason.
 void leaveOutKnownObstacle(StoryStep& step, const StoryStep& before) {
     std::vector<Text>& asides = step.text.next;
-    if (step.kind == Kind::stuck && asides.size() > 1 && asides.front().source == kOnlyAppends &&
+    // The fewest words for other steps leave it out.
+    const bool keepsReason = before.text.source == kChangeIsStuck || says(before.text, kHeartbeatsGoOn);
+    if (keepsReason && step.kind == Kind::stuck && asides.size() > 1 && asides.front().source == kOnlyAppends &&
         std::ranges::contains(before.text.next, asides[1]))
         asides.resize(1);
 }

@@ -411,7 +411,7 @@ TEST_F(ActedScenes, ARestartedServerIsSaidToLearnItsCommitsAgain) {
     EXPECT_TRUE(has(texts(), "applies stock=40 and price=9 again")) << raft::listOf(texts(), "\n");
     const scene::VideoScript video = gif();
     const scene::SheetLook look = source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
-    for (const auto& [words, isWrong] : {std::pair("has no value", true), std::pair("reads price=9", false)}) {
+    for (const auto& [words, isWrong] : {std::pair("finds no value", true), std::pair("reads price=9", false)}) {
         const scene::Sheet slide = source_->slide(stepWith(words).moment, look, {}, {});
         EXPECT_EQ(source_->maker().frame().witnesses.empty(), !isWrong);
         const auto hasBox = [](const scene::Layer& layer) {

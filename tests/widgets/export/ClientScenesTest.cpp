@@ -131,6 +131,8 @@ TEST_F(ClientScenes, ARaceOfCompareAndSetsShowsWhichHasFailed) {
 }
 
 TEST_F(ClientScenes, AShortVideoGoesOnUntilAllHaveHeardOfTheLastCommit) {
+    settings_.videoContent = VideoContent::story;
+    settings_.length = 35;
     act(write(293, "lock=free") + ", " + write(394, "cas lock free ann") + ", " + write(394, "cas lock free bob") +
             ", " + write(470, "cas lock ann free") + ", " + write(578, "cas lock free bob"),
         101);
@@ -279,8 +281,8 @@ TEST_F(ClientScenes, AReadAfterADeletionShowsTheValuesAndEndsTheStory) {
 }
 
 TEST_F(ClientScenes, ANarrowCompareAndSetKeepsTheValueThatItExpects) {
-    act(write(300, "seat=free") + ", " + write(400, "cas seat free ann") + ", " + write(400, "cas seat free bob") + ", " +
-            write(550, "cas seat ann free") + ", " + write(700, "cas seat free bob"),
+    act(write(300, "seat=free") + ", " + write(400, "cas seat free ann") + ", " + write(400, "cas seat free bob") +
+            ", " + write(550, "cas seat ann free") + ", " + write(700, "cas seat free bob"),
         120);
     settings_.paper = QSizeF(170, 0);
     EXPECT_TRUE(std::ranges::contains(wordsOfFigure(), "→ann")) << raft::listOf(wordsOfFigure(), "\n");

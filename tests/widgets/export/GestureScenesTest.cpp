@@ -70,7 +70,7 @@ TEST_F(GestureScenes, APanelHasNoAnswerToAWriteThatItDoesNotName) {
 
 TEST_F(GestureScenes, AReadsAnswerComesBeforeARequestOfTheSameMoment) {
     act(write(300, "get a") + R"(, {"when": {"committed": 1}, "do": "submit", "server": 3, "command": "get b"})", 40);
-    EXPECT_EQ(stepWith("that a has no value").moment.events, history().actions().back().event);
+    EXPECT_EQ(stepWith("finds no value").moment.events, history().actions().back().event);
     EXPECT_FALSE(has(texts(), "get b")) << raft::listOf(texts(), "\n");
     EXPECT_TRUE(has(wordsOfFigure(), "answer: no value"));
 }

@@ -577,7 +577,7 @@ TEST_F(LongerScenes, TheEndOfAJointPhaseIsToldIfAFaultComesBeforeItsCommit) {
            {"event": 82, "time": 671960, "do": "submit", "server": "leader", "command": "set cfg v2"},
            {"event": 107, "time": 892375, "do": "restart", "server": 1})",
         144, 3);
-    EXPECT_TRUE(has(texts(), "From now on, a majority of S"));
+    EXPECT_TRUE(has(texts(), "so S3 appends the new one. S4 now counts as a voter."));
 }
 
 TEST_F(LongerScenes, ASlowDiskNamesItsLongestWriteAsALimit) {

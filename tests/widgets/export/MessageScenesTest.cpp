@@ -262,7 +262,7 @@ TEST_F(MessageScenes, AMessageThatIsAboutToBeDroppedDoesNotSeemToArrive) {
 }
 
 TEST_F(MessageScenes, ADroppedAnswerToAHeartbeatIsCalledSo) {
-    act(R"({"at": 200, "do": "drop", "message": "AppendEntriesReply", "to": 3})", 25);
+    act(R"({"at": 243, "do": "drop", "message": "AppendEntriesReply", "to": 3})", 25);
     EXPECT_TRUE(has(texts(), "An answer to a heartbeat from")) << raft::listOf(texts(), "\n");
 }
 

@@ -72,9 +72,9 @@ TEST_F(SettingScenes, ALossyNetworkIsToldWithItsRate) {
     act(R"({"at": 250, "do": "setTiming", "lossPerMillion": 125000}, {"at": 300, "do": "setTiming", "lossPerMillion": 0},
            {"at": 350, "do": "setTiming", "lossPerMillion": 500000, "from": 3, "to": 1})",
         35);
-    EXPECT_TRUE(has(texts(), "The network now loses 12.5% of its messages.")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "The network now loses 12.5 percent of its messages.")) << raft::listOf(texts(), "\n");
     EXPECT_TRUE(has(texts(), "The network no longer loses messages at random."));
-    EXPECT_TRUE(has(texts(), "The link from S3 to S1 now loses 50% of its messages."));
+    EXPECT_TRUE(has(texts(), "The link from S3 to S1 now loses 50 percent of its messages."));
 }
 
 } // namespace raftarium

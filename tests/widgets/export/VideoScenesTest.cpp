@@ -153,7 +153,7 @@ TEST_F(VideoScenes, ALongTextOverAStillPictureAppearsSentenceBySentence) {
     std::vector<bool> hasReason;
     for (std::size_t i = 0; i < video.frames.size(); ++i) {
         if (video.texts[video.frames[i].text - 1].main.starts_with("A client reads"))
-            hasReason.push_back(has(wordsOn(source_->frame(video, i, look)), "local"));
+            hasReason.push_back(has(wordsOn(source_->frame(video, i, look)), "others"));
     }
     ASSERT_FALSE(hasReason.empty());
     EXPECT_FALSE(hasReason.front());

@@ -28,9 +28,6 @@ static std::string labelOfConfiguration(const raft::Cluster& cluster, const raft
         voters == members.voters ? before->learners.without(members.members()) : voters.without(members.voters);
     if (added.size() > 1 || gone.size() > 1)
         return {};
-    // A voter that becomes a learner does not leave.
-    if (added.empty() && !gone.empty() && members.learners.contains(*gone.begin()))
-        return "learner";
     return (gone.empty() ? "" : "−" + cluster.nameOf(*gone.begin())) +
            (added.empty() ? "" : "+" + cluster.nameOf(*added.begin()));
 }
