@@ -28988,14 +28988,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Nachrichten brauchen jetzt %1 ms.</translation>
     </message>
     <message>
-        <source>Some messages get lost from now on.</source>
-        <translation>Ab jetzt gehen manche Nachrichten verloren.</translation>
-    </message>
-    <message>
-        <source>Fewer messages get lost from now on.</source>
-        <translation>Ab jetzt gehen weniger Nachrichten verloren.</translation>
-    </message>
-    <message>
         <source>The timers run by themselves now.</source>
         <translation>Die Timer laufen jetzt von selbst.</translation>
     </message>
@@ -29098,10 +29090,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A client reads %2=%3 from %1.</source>
         <translation>Ein Client liest %2=%3 von %1.</translation>
-    </message>
-    <message>
-        <source>A client reads from %1 that %2 has no value.</source>
-        <translation>Ein Client liest von %1, dass %2 keinen Wert hat.</translation>
     </message>
     <message>
         <source>That is out of date.</source>
@@ -30947,10 +30935,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>hier stand vorher ein Eintrag aus Term %1</translation>
     </message>
     <message>
-        <source>Its heartbeats still reach the others, so they begin no election.</source>
-        <translation>Seine Heartbeats erreichen die anderen noch, also beginnen sie keine Wahl.</translation>
-    </message>
-    <message>
         <source>%1 asks for votes, but cannot win.</source>
         <translation>%1 bittet um Stimmen, kann aber nicht gewinnen.</translation>
     </message>
@@ -31701,10 +31685,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 must catch up first.</source>
         <translation>%1 muss erst aufholen.</translation>
-    </message>
-    <message>
-        <source>The entries follow.</source>
-        <translation>Die Einträge folgen.</translation>
     </message>
     <message>
         <source>%1 ask for votes, but neither reaches a majority.</source>
@@ -32834,6 +32814,54 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>no voter</source>
         <translation>keine Stimme</translation>
+    </message>
+    <message>
+        <source>An answer to a heartbeat</source>
+        <translation>Eine Antwort auf einen Heartbeat</translation>
+    </message>
+    <message>
+        <source>%1 knows no leader.</source>
+        <translation>%1 kennt keinen Leader.</translation>
+    </message>
+    <message>
+        <source>A client reads %2 from %1, and finds no value.</source>
+        <translation>Ein Client liest %2 von %1 und findet keinen Wert.</translation>
+    </message>
+    <message>
+        <source>%1 are lost: another entry is committed at their index.</source>
+        <translation>%1 sind verloren: An ihrem Index ist ein anderer Eintrag committet.</translation>
+    </message>
+    <message>
+        <source>%1 now counts as a voter.</source>
+        <translation>%1 zählt nun als stimmberechtigt.</translation>
+    </message>
+    <message>
+        <source>The change of members is not committed yet.</source>
+        <translation>Die Änderung der Mitglieder ist noch nicht committet.</translation>
+    </message>
+    <message>
+        <source>The followers still get heartbeats, so they begin no election.</source>
+        <translation>Die Follower bekommen noch Heartbeats, also beginnen sie keine Wahl.</translation>
+    </message>
+    <message>
+        <source>The link from %2 to %3 now loses %1 percent of its messages.</source>
+        <translation>Die Verbindung von %2 zu %3 verliert nun %1 Prozent ihrer Nachrichten.</translation>
+    </message>
+    <message>
+        <source>The link from %2 to %3 is reliable again.</source>
+        <translation>Die Verbindung von %2 zu %3 ist wieder zuverlässig.</translation>
+    </message>
+    <message>
+        <source>The network now loses %1 percent of its messages.</source>
+        <translation>Das Netz verliert nun %1 Prozent seiner Nachrichten.</translation>
+    </message>
+    <message>
+        <source>The network no longer loses messages at random.</source>
+        <translation>Das Netz verliert keine Nachrichten mehr zufällig.</translation>
+    </message>
+    <message>
+        <source>%1 gets the entries.</source>
+        <translation>%1 bekommt die Einträge.</translation>
     </message>
 </context>
 </TS>

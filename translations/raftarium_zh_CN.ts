@@ -28956,14 +28956,6 @@ Click to go to the event that wrote it.</source>
         <translation>消息现在需要 %1 ms。</translation>
     </message>
     <message>
-        <source>Some messages get lost from now on.</source>
-        <translation>从现在起，部分消息会丢失。</translation>
-    </message>
-    <message>
-        <source>Fewer messages get lost from now on.</source>
-        <translation>从现在起，丢失的消息会变少。</translation>
-    </message>
-    <message>
         <source>The timers run by themselves now.</source>
         <translation>计时器现在自动运行。</translation>
     </message>
@@ -29066,10 +29058,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A client reads %2=%3 from %1.</source>
         <translation>客户端从 %1 读到 %2=%3。</translation>
-    </message>
-    <message>
-        <source>A client reads from %1 that %2 has no value.</source>
-        <translation>客户端从 %1 读到 %2 没有值。</translation>
     </message>
     <message>
         <source>That is out of date.</source>
@@ -30915,10 +30903,6 @@ Click to go to the event that wrote it.</source>
         <translation>这里原来是任期 %1 的条目</translation>
     </message>
     <message>
-        <source>Its heartbeats still reach the others, so they begin no election.</source>
-        <translation>它的心跳仍能到达其他服务器，所以它们不会发起选举。</translation>
-    </message>
-    <message>
         <source>%1 asks for votes, but cannot win.</source>
         <translation>%1 请求投票，但无法获胜。</translation>
     </message>
@@ -31669,10 +31653,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 must catch up first.</source>
         <translation>%1 必须先追上。</translation>
-    </message>
-    <message>
-        <source>The entries follow.</source>
-        <translation>条目随后送达。</translation>
     </message>
     <message>
         <source>%1 ask for votes, but neither reaches a majority.</source>
@@ -32802,6 +32782,54 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>no voter</source>
         <translation>没有投票者</translation>
+    </message>
+    <message>
+        <source>An answer to a heartbeat</source>
+        <translation>一个对心跳的回复</translation>
+    </message>
+    <message>
+        <source>%1 knows no leader.</source>
+        <translation>%1 不知道谁是领导者。</translation>
+    </message>
+    <message>
+        <source>A client reads %2 from %1, and finds no value.</source>
+        <translation>客户端从 %1 读取 %2，发现没有值。</translation>
+    </message>
+    <message>
+        <source>%1 are lost: another entry is committed at their index.</source>
+        <translation>%1 丢失了：它们的索引处提交的是别的条目。</translation>
+    </message>
+    <message>
+        <source>%1 now counts as a voter.</source>
+        <translation>%1 现在算作投票者。</translation>
+    </message>
+    <message>
+        <source>The change of members is not committed yet.</source>
+        <translation>成员变更尚未提交。</translation>
+    </message>
+    <message>
+        <source>The followers still get heartbeats, so they begin no election.</source>
+        <translation>跟随者仍能收到心跳，所以它们不会发起选举。</translation>
+    </message>
+    <message>
+        <source>The link from %2 to %3 now loses %1 percent of its messages.</source>
+        <translation>从 %2 到 %3 的链路现在会丢失百分之 %1 的消息。</translation>
+    </message>
+    <message>
+        <source>The link from %2 to %3 is reliable again.</source>
+        <translation>从 %2 到 %3 的链路恢复可靠。</translation>
+    </message>
+    <message>
+        <source>The network now loses %1 percent of its messages.</source>
+        <translation>网络现在会丢失百分之 %1 的消息。</translation>
+    </message>
+    <message>
+        <source>The network no longer loses messages at random.</source>
+        <translation>网络不再随机丢失消息。</translation>
+    </message>
+    <message>
+        <source>%1 gets the entries.</source>
+        <translation>%1 收到这些条目。</translation>
     </message>
 </context>
 </TS>

@@ -374,6 +374,9 @@ Text withShortestReason(Text text, const StoryStep& step, const Cluster& before,
 }
 
 Text pastStepDownOf(const StoryStep& step) {
+    // That one is about several leaders.
+    if (step.text.source == kHearOfHigherTerm)
+        return firstSentenceOf(step.text);
     return {tellsWhoDeposes(step.text) ? QT_TRANSLATE_NOOP("text", "The higher term %2 of %3 has made %1 step down.")
             : step.text.source == kLosesQuorum
                 ? QT_TRANSLATE_NOOP("text", "With CheckQuorum, %1 has stepped down for lack of answers.")

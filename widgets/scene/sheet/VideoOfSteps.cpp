@@ -92,7 +92,9 @@ void spreadLongTexts(std::vector<VideoFrame>& frames, int rate) {
         const auto moves = [&first](const VideoFrame& each) {
             return each.text != first->text || each.time != first->time;
         };
-        const std::ptrdiff_t still = std::find_if(first, frames.end(), moves) - first;
+        // The opening can have shown the first step's whole text already.
+        const bool isKnown = first->text == 2 && first->events == frames.front().events;
+        const std::ptrdiff_t still = isKnown ? 0 : std::find_if(first, frames.end(), moves) - first;
         for (int i = 0;
              still >= std::ptrdiff_t{kShortestSpread} * rate && i < kShareOfStill * static_cast<double>(still); ++i)
             first[i].secondOfText = 1 + i / rate;
