@@ -32863,5 +32863,17 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%1 gets the entries.</source>
         <translation>%1 bekommt die Einträge.</translation>
     </message>
+    <message>
+        <source>That is right: %1 was deleted.</source>
+        <translation>Das stimmt: %1 wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 counts each voter once, and still has %2 of the %3 votes that it needs.</source>
+        <translation>%1 zählt jeden Stimmberechtigten nur einmal und hat weiter %2 der %3 nötigen Stimmen.</translation>
+    </message>
+    <message>
+        <source>That comes too late: term %2 has been won already.</source>
+        <translation>Das kommt zu spät: Term %2 ist schon gewonnen.</translation>
+    </message>
 </context>
 </TS>

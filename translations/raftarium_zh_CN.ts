@@ -32781,7 +32781,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>no voter</source>
-        <translation>没有投票者</translation>
+        <translation>没有投票成员</translation>
     </message>
     <message>
         <source>An answer to a heartbeat</source>
@@ -32801,7 +32801,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 now counts as a voter.</source>
-        <translation>%1 现在算作投票者。</translation>
+        <translation>%1 现在算作投票成员。</translation>
     </message>
     <message>
         <source>The change of members is not committed yet.</source>
@@ -32830,6 +32830,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 gets the entries.</source>
         <translation>%1 收到这些条目。</translation>
+    </message>
+    <message>
+        <source>That is right: %1 was deleted.</source>
+        <translation>这是正确的：%1 已被删除。</translation>
+    </message>
+    <message>
+        <source>%1 counts each voter once, and still has %2 of the %3 votes that it needs.</source>
+        <translation>%1 对每个投票成员只计一次，仍然只有所需 %3 票中的 %2 票。</translation>
+    </message>
+    <message>
+        <source>That comes too late: term %2 has been won already.</source>
+        <translation>这来得太晚了：任期 %2 已经有人当选。</translation>
     </message>
 </context>
 </TS>

@@ -167,6 +167,20 @@ static Text unseenWriteText(const Cluster& cluster, const Request& request) {
     return {};
 }
 
+/// Without this, a read that finds nothing sounds like a loss. Empty unless a recent command has deleted its key.
+static Text deletionText(const Cluster& cluster, const Request& request) {
+    constexpr Index kMostLookedAt = 10;
+    const Log& log = cluster.committed();
+    const Index applied = cluster.server(request.server).lastApplied;
+    for (Index index = applied; log.has(index) && index + kMostLookedAt > applied; --index) {
+        const Command* command = log.at(index).command();
+        if (request.result.kind != ResultKind::value && command && command->kind == CommandKind::del &&
+            command->key == request.command->key)
+            return {kStaysDeleted, {shortened(printable(command->key), 24)}};
+    }
+    return {};
+}
+
 static Text readThroughLogText(const Cluster& cluster, bool isStale) {
     Text text(kReadThroughLog);
     // Behind a cut, other reads can be stale, and that difference is what the author is after.
@@ -210,8 +224,10 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
         const bool holdsIt = isStale && telling.cluster.server(request.server).commitIndex < latest.applied &&
                              log.has(latest.applied) && committed.has(latest.applied) &&
                              log.at(latest.applied) == committed.at(latest.applied);
-        if (!isStale)
+        if (!isStale) {
+            addSentences(text, deletionText(telling.cluster, request));
             addSentences(text, unseenWriteText(telling.cluster, request));
+        }
         if (holdsIt && telling.reason(Reason::readLocally))
             addSentences(
                 text,

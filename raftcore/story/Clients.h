@@ -9,6 +9,8 @@
 
 namespace raft::story {
 
+inline constexpr const char* kStaysDeleted = QT_TRANSLATE_NOOP("text", "That is right: %1 was deleted.");
+
 class Clients {
 public:
     void observe(const Telling& telling);

@@ -286,6 +286,13 @@ bool Details::tellArrival(const Telling& telling) {
         addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 already has %2 from another message, and deletes nothing."),
                             {telling.name(), commandNames(carried)}});
         addSentences(text, newerEntryText(telling, carried));
+    } else if (const ServerState& own = telling.state();
+               isHarmless && late->reason == Reason::answerKnown && own.role == Role::candidate &&
+               !event.message->message->isDenial() && own.configuration.outgoing.empty()) {
+        addSentences(
+            text,
+            {QT_TRANSLATE_NOOP("text", "%1 counts each voter once, and still has %2 of the %3 votes that it needs."),
+             {telling.name(), number(own.votesGranted.size()), number(own.configuration.votesNeeded())}});
     } else if (isHarmless) {
         addSentences(text, textOf(late->text, telling));
     }

@@ -469,6 +469,13 @@ static Text onlyHolderText(const Telling& telling, const ServerSet& voters) {
             {commandNames(lacked)}};
 }
 
+/// Its votes wait for it, so it can still win a term that seems to have no winner.
+static bool hasPausedCandidate(const Cluster& cluster) {
+    return std::ranges::any_of(cluster.hosts(), [](const Host& host) {
+        return host.paused && !host.stopped && host.server.state().role == Role::candidate;
+    });
+}
+
 void Elections::win(const Telling& telling, const Seen& before) {
     const ServerState& state = telling.state();
     const Term term = state.persistent.currentTerm;
@@ -510,7 +517,9 @@ void Elections::win(const Telling& telling, const Seen& before) {
     if (!unaware.empty())
         addSentences(text, counted(unaware.size(), kStillActsAsLeader, kStillActAsLeaders,
                                    {serverNames(unaware, telling.cluster), number(term)}));
-    if (term == term_ && knowsAttempts_ && attempts_ > 1)
+    if (term < won_ && telling.isSound && !telling.host->isGuest())
+        addSentences(text, {kWinsTooLate, {telling.name(), number(won_)}});
+    if (term == term_ && knowsAttempts_ && attempts_ > 1 && !hasPausedCandidate(telling.cluster))
         addSentences(text, attempts_ == 2 ? Text(wasSplit_ ? kSplitBefore : kNoWinnerBefore, {number(termBefore_)})
                                           : Text(kNoWinnersBefore, {number(attempts_ - 1)}));
     telling.tell(StoryKind::leader, std::move(text), serversWith(state.id, voters));

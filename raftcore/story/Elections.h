@@ -13,6 +13,9 @@ namespace raft::story {
 inline constexpr const char* kVoteComesTooLate = QT_TRANSLATE_NOOP("text", "The vote of %1 comes too late.");
 inline constexpr const char* kVotesComeTooLate = QT_TRANSLATE_NOOP("text", "The votes of %1 come too late.");
 
+inline constexpr const char* kWinsTooLate =
+    QT_TRANSLATE_NOOP("text", "That comes too late: term %2 has been won already.");
+
 /// "S1 wins term 4 with the votes of S4 and S5." `voters` are the others who voted for it, as far as they are known.
 Text victoryText(const Cluster& cluster, ServerId leader, const ServerSet& voters);
 

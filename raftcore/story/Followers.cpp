@@ -282,7 +282,8 @@ void Followers::observeLeader(const Telling& telling) {
     const std::uint16_t marks = telling.event.record.marks;
     if (telling.cluster.leader() == state.id)
         repairOf(state.id).isBehind = false;
-    if ((marks & (mark::kLeader | mark::kCommit)) != 0)
+    // Nobody has to catch up with a leader whose term is over.
+    if ((marks & (mark::kLeader | mark::kCommit)) != 0 && telling.cluster.leader() == state.id)
         compareWith(telling.cluster, state.id, (marks & mark::kLeader) == 0);
     // A learner has caught up far enough once it is made a voter. It can stay one entry behind for the whole change,
     // and would be said to get its commands long after it has them.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/folding/FoldedElections.h"
 
+#include "raftcore/story/Elections.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/folding/StepTexts.h"
 
@@ -124,6 +125,9 @@ void takeBackFalseDefeats(Steps& steps) {
     for (StoryStep& step : steps) {
         if (step.text.source == kCannotWin)
             hopeless[step.servers.front()] = &step;
+        // Late votes can give a term its winner after a later one has had its own.
+        for (StoryStep* earlier = steps.data(); says(step.text, kWinsTooLate) && earlier != &step; ++earlier)
+            std::erase(earlier->text.next, Text(kNoWinnerBefore, {step.text.arguments[1]}));
         const auto failed = step.kind == StoryKind::leader ? hopeless.find(step.servers.front()) : hopeless.end();
         // Both texts have the term as their second argument.
         if (failed == hopeless.end() || failed->second->text.arguments[1] != step.text.arguments[1])

@@ -2,6 +2,7 @@
 #include "raftcore/story/folding/Folding.h"
 
 #include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/Clients.h"
 #include "raftcore/story/Followers.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
@@ -266,7 +267,7 @@ Steps withoutRepeatedRepairs(const Steps& steps, const IsPinned& isPinned) {
             next && step.text.source == kLastMessage && next->kind == Kind::caughtUp && next->servers == step.servers;
         // All that it still lacked was the entry of a change. Its commands were needed for the commit before.
         const bool isOfChange = step.text.source == kHasCaughtUp && step.text.next.empty() && next &&
-                                next->text.source == kChangeCommitted && i > 0 &&
+                                (next->text.source == kChangeCommitted || next->text.source == kEndsJoint) && i > 0 &&
                                 steps[i - 1].kind == Kind::committed &&
                                 std::ranges::contains(step.commands, steps[i - 1].commands.back());
         if ((!isCovered && !isOfChange && !isStraggler(step, result)) || isPinned(step.event))
@@ -529,8 +530,9 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     // It would seem to be about the command that a follower has just got.
     if (!steps.back().commands.empty() && steps.back().commands.back().index > end.committed().lastIndex())
         return {};
-    // After a command that has run twice, it would reassure about the wrong thing.
-    if (std::ranges::any_of(steps, [](const StoryStep& each) { return says(each.text, kIsRetry); }))
+    // After a command that has run twice, or beside a deleted key, it would reassure about the wrong thing.
+    if (says(steps.back().text, kStaysDeleted) ||
+        std::ranges::any_of(steps, [](const StoryStep& each) { return says(each.text, kIsRetry); }))
         return {};
     const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
     // Nobody doubts that after a handover.

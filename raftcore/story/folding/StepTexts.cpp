@@ -245,8 +245,8 @@ static bool needsItsAsides(const StoryStep& step) {
            tellsOutcomeOfRetry(step.text) || says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) ||
            step.text.source == kAsksThroughLog || step.text.source == kLosesQuorum ||
            says(step.text, kHeartbeatsGoOn) || says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) ||
-           says(step.text, kTermIsTaken) || says(step.text, kSwapFindsNothing) || says(step.text, kSwapFindsOther) ||
-           (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration) ||
+           says(step.text, kTermIsTaken) || says(step.text, kWinsTooLate) || says(step.text, kSwapFindsNothing) ||
+           says(step.text, kSwapFindsOther) || (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration) ||
            std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal);
 }
 

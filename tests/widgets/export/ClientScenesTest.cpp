@@ -276,7 +276,7 @@ TEST_F(ClientScenes, ARewordedWriteKeepsItsBox) {
 TEST_F(ClientScenes, AReadAfterADeletionShowsTheValuesAndEndsTheStory) {
     act(write(250, "cfg=v1") + ", " + write(350, "del cfg") + ", " + write(500, "get cfg"), 80);
     EXPECT_TRUE(source_->isAboutValues());
-    EXPECT_TRUE(has({texts().back()}, "finds no value")) << texts().back();
+    EXPECT_TRUE(has({texts().back()}, "finds no value. That is right: cfg was deleted.")) << texts().back();
     EXPECT_FALSE(has(wordsOfSlides(), "−cfg"));
 }
 

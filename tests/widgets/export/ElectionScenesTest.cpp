@@ -485,4 +485,24 @@ TEST_F(ElectionScenes, ARefusalThatDoesNotStopAVictoryIsTold) {
         EXPECT_TRUE(has(told, "S2 has a newer log and refuses its vote")) << raft::listOf(told, "\n");
 }
 
+TEST_F(ElectionScenes, ATermThatAPausedCandidateWinsLateIsNotSaidToHaveNoWinner) {
+    act(write(355, "x=1") + R"(, {"at": 531.358, "do": "timeout", "server": 1}, {"do": "pause", "server": 1}, )" +
+            write(989, "x=2") + R"(, {"at": 1234, "do": "resume", "server": 1})",
+        157);
+    expectEverywhere("That comes too late: term 3 has been won already.");
+    EXPECT_FALSE(has(texts(), "without a winner")) << raft::listOf(texts(), "\n");
+    EXPECT_TRUE(has(texts(), "on x=2") || has(texts(), "it got x=2")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(ElectionScenes, TheWordsOnADuplicatedVoteDoNotOutlastItsElection) {
+    act(R"({"event": 53, "time": 406970, "do": "stop", "server": 4}, {"event": 66, "time": 495927, "do": "stop", "server": 5},
+           {"event": 84, "time": 599870, "do": "stop", "server": 3}, {"event": 86, "time": 779913, "do": "timeout", "server": 1},
+           {"event": 90, "time": 788704, "do": "duplicate", "id": 79}, {"event": 113, "time": 1541644, "do": "restart", "server": 4})",
+        132, 5);
+    expectEverywhere("still has 2 of the 3 votes that it needs");
+    const std::set<std::string> later =
+        textsWhile([](const raft::Cluster& cluster) { return cluster.server(1).persistent.currentTerm > 2; });
+    EXPECT_FALSE(has({later.begin(), later.end()}, "still has 2 of"));
+}
+
 } // namespace raftarium

@@ -44,7 +44,7 @@ TEST_F(MachineScenes, ARunningServerThatLosesItsDiskIsSaidToGoDown) {
     expectEverywhere("S1 loses all that was on its disk.");
 }
 
-TEST_F(MachineScenes, TheHeartbeatsOfALeaderWithAFullDiskAreNotSaidToReachAStoppedServer) {
+TEST_F(MachineScenes, AStoppedServerIsNotSaidToHearALeaderWithAFullDisk) {
     act(R"({"at": 300, "do": "stop", "server": 1}, {"at": 400, "do": "disk", "server": 3, "state": "full"})", 50);
     EXPECT_TRUE(has(texts(), "is full"));
     EXPECT_FALSE(has(texts(), "still get heartbeats"));

@@ -227,7 +227,8 @@ private:
             const raft::EventIndex events = steps_[i].events;
             const bool isOfOtherMatter =
                 events > 0 && (history_.record(events - 1).marks & (raft::mark::kStepDown | raft::mark::kHeal)) != 0;
-            const bool outlastsTimeouts = !isOfOtherMatter && hasCandidateAfter(history_, events);
+            const bool outlastsTimeouts =
+                !isOfOtherMatter && !steps_[i].parts.isRemark && hasCandidateAfter(history_, events);
             findEnd(events, kCaptionEnds | raft::mark::kAction | (outlastsTimeouts ? 0 : raft::mark::kElection));
         }
     }
