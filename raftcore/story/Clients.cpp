@@ -167,16 +167,17 @@ static Text unseenWriteText(const Cluster& cluster, const Request& request) {
     return {};
 }
 
-/// Without this, a read that finds nothing sounds like a loss. Empty unless a recent command has deleted its key.
+/// Without this, a read that finds nothing sounds like a loss. Empty unless the last committed write to its key is a
+/// recent deletion.
 static Text deletionText(const Cluster& cluster, const Request& request) {
     constexpr Index kMostLookedAt = 10;
     const Log& log = cluster.committed();
-    const Index applied = cluster.server(request.server).lastApplied;
-    for (Index index = applied; log.has(index) && index + kMostLookedAt > applied; --index) {
+    for (Index index = log.lastIndex(); log.has(index) && index + kMostLookedAt > log.lastIndex(); --index) {
         const Command* command = log.at(index).command();
-        if (request.result.kind != ResultKind::value && command && command->kind == CommandKind::del &&
-            command->key == request.command->key)
-            return {kStaysDeleted, {shortened(printable(command->key), 24)}};
+        if (!command || command->key != request.command->key || command->kind == CommandKind::get)
+            continue;
+        const bool isDeleted = command->kind == CommandKind::del && request.result.kind != ResultKind::value;
+        return isDeleted ? Text(kStaysDeleted, {shortened(printable(command->key), 24)}) : Text();
     }
     return {};
 }

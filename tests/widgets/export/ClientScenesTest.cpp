@@ -295,4 +295,14 @@ TEST_F(ClientScenes, ACandidateThatRefusesACommandIsSaidToKnowNoLeader) {
     EXPECT_TRUE(has(texts(), "S3 does not lead, and refuses. It knows no leader.")) << raft::listOf(texts(), "\n");
 }
 
+TEST_F(ClientScenes, AReadThatMissesAWriteAfterADeletionIsNotCalledRight) {
+    act(write(250, "k=1") + ", " + write(300, "del k") + R"(, {"at": 400, "do": "partition", "groups": [[1]]}, )" +
+            write(410, "k=2") + ", " + write(440, "cas k 2 3") +
+            R"(, {"at": 500, "do": "stop", "server": 2}, {"do": "stop", "server": 3},
+                 {"at": 510, "do": "read", "key": "k", "server": 1, "mode": "local"})",
+        68);
+    EXPECT_TRUE(has(texts(), "finds no value"));
+    EXPECT_FALSE(has(texts(), "That is right")) << raft::listOf(texts(), "\n");
+}
+
 } // namespace raftarium
