@@ -259,6 +259,11 @@ struct Message {
         const auto* append = std::get_if<AppendEntries>(&body);
         return append && append->entries.empty();
     }
+    /// True for a heartbeat, and for a reply that only confirms one.
+    [[nodiscard]] bool isBeat() const {
+        const auto* reply = std::get_if<AppendEntriesReply>(&body);
+        return isHeartbeat() || (reply && reply->success && reply->matchIndex == reply->prevLogIndex);
+    }
     /// True if the message is more than a keep-alive: it carries entries, refuses them, or orders an election.
     [[nodiscard]] bool isNews() const;
     /// True for a heartbeat or an answer to AppendEntries, of which there are many.

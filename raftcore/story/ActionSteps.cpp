@@ -24,8 +24,7 @@ std::string messageWords(const Message& message) {
         return asWords(request->entries.empty() ? QT_TRANSLATE_NOOP("text", "A heartbeat")
                                                 : QT_TRANSLATE_NOOP("text", "A message"));
     // It would be taken for the confirmation of a command.
-    if (const auto* reply = std::get_if<AppendEntriesReply>(&message.body);
-        reply && reply->success && reply->matchIndex == reply->prevLogIndex)
+    if (message.isBeat())
         return asWords(QT_TRANSLATE_NOOP("text", "An answer to a heartbeat"));
     switch (message.kind()) {
     case MessageKind::requestVote:

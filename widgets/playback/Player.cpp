@@ -36,7 +36,7 @@ static bool awaitsServer(const Session& session) { return session.live() && sess
 
 /// Whether only timers and heartbeats move, and slowly. Nobody follows those, and a window may show them for hours.
 static bool showsRoutine(const Session& session, double speed) {
-    const auto isRoutine = [](const raft::InFlight& each) { return scene::isBeat(*each.message); };
+    const auto isRoutine = [](const raft::InFlight& each) { return each.message->isBeat(); };
     return speed <= scene::kOpeningSpeed && !session.live() && !session.playback().hasGoal() &&
            std::all_of(session.cluster().inFlight().begin(), session.cluster().inFlight().end(), isRoutine);
 }

@@ -32,13 +32,6 @@ static MessageShape shapeOf(const raft::Message& message) {
                                  : MessageShape::granted;
 }
 
-bool isBeat(const raft::Message& message) {
-    if (message.isHeartbeat())
-        return true;
-    const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body);
-    return reply != nullptr && reply->success && reply->matchIndex == reply->prevLogIndex;
-}
-
 bool isCutOneWay(const raft::Network& network, raft::ServerId from, raft::ServerId to) {
     return network.isCut(from, to) && !network.isCut(to, from);
 }

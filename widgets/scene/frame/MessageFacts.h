@@ -73,9 +73,6 @@ struct LossFact {
     friend bool operator==(const LossFact&, const LossFact&) = default;
 };
 
-/// Whether it is a heartbeat, or a reply that only confirms one.
-bool isBeat(const raft::Message& message);
-
 bool isCutOneWay(const raft::Network& network, raft::ServerId from, raft::ServerId to);
 
 /// The message as the stage shows it at `time`.

@@ -237,7 +237,7 @@ void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
     }
     const auto isShown = [&frame](const raft::InFlight& flight) {
         return !std::binary_search(frame.unseen.begin(), frame.unseen.end(), flight.id) &&
-               (!frame.options.hideHeartbeats || !isBeat(*flight.message));
+               (!frame.options.hideHeartbeats || !flight.message->isBeat());
     };
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
         if (!isShown(flight))
@@ -277,7 +277,7 @@ void readLosses(const Frame& frame, StageFacts& facts) {
         const bool isCut =
             loss.reason == raft::LossReason::cut ||
             (loss.reason == raft::LossReason::blocked && isBlocked(frame.cluster.network(), message.from, message.to));
-        if (isCut || loss.age >= kLossFades || (frame.options.hideHeartbeats && isBeat(message)))
+        if (isCut || loss.age >= kLossFades || (frame.options.hideHeartbeats && message.isBeat()))
             continue;
         const double faded = frame.options.reducedMotion ? 0 : std::clamp(loss.age / kLossFades, 0.0, 1.0);
         facts.losses.push_back({messageFact(loss.message, loss.when), faded});

@@ -282,7 +282,7 @@ static void addMessagesAtFault(const raft::Event& last, const raft::Cluster& clu
         // That an earlier crash has stopped the receiver is no news, and it may be back in time.
         const raft::Host* receiver = cluster.findHost(message.to);
         const bool isToStopped = receiver && receiver->stopped && message.to != last.record.server;
-        if (!isToStopped && !isBeat(message) && !bringsNothing(message, receiver) &&
+        if (!isToStopped && !message.isBeat() && !bringsNothing(message, receiver) &&
             message.kind() != raft::MessageKind::appendEntriesReply &&
             (last.record.server == message.from || arrowUnderWay(flight, cluster).isLost))
             arrows.push_back(arrowUnderWay(flight, cluster));
@@ -316,7 +316,7 @@ static std::vector<FigureArrow> arrowsOfLastEvent(const raft::Cluster& cluster, 
     const bool isRoutine = (last.record.marks & raft::mark::kInteresting) == 0;
     // A snapshot leaves with an ordinary heartbeat, or in answer to a refusal.
     for (const raft::InFlight& flight : last.sent) {
-        if ((!last.message && (!isRoutine || !isBeat(*flight.message))) ||
+        if ((!last.message && (!isRoutine || !flight.message->isBeat())) ||
             flight.message->kind() == raft::MessageKind::installSnapshot)
             arrows.push_back(arrowUnderWay(flight, cluster));
     }
@@ -378,7 +378,7 @@ static void addWaitingEntries(const raft::Cluster& cluster, std::vector<FigureAr
     const auto consider = [&](const raft::InFlight& flight) {
         const raft::Host* sender = cluster.findHost(flight.message->from);
         if (sender && sender->stopped && flight.message->kind() == raft::MessageKind::appendEntries &&
-            !isBeat(*flight.message))
+            !flight.message->isBeat())
             arrows.push_back({flight, false});
     };
     for (const raft::Host& host : cluster.hosts())
@@ -457,11 +457,11 @@ static void dropRepeatsToStopped(const raft::Cluster& cluster, std::vector<Figur
 void addArrows(Frame& frame, Arrows which, const raft::BranchHistory& history, EventBook& book) {
     std::vector<FigureArrow> wanted;
     for (const raft::InFlight& flight : frame.cluster.inFlight()) {
-        if (which == Arrows::allUnderWay || (which == Arrows::withoutHeartbeats && !isBeat(*flight.message)))
+        if (which == Arrows::allUnderWay || (which == Arrows::withoutHeartbeats && !flight.message->isBeat()))
             wanted.push_back(arrowUnderWay(flight, frame.cluster));
     }
     std::stable_partition(wanted.begin(), wanted.end(),
-                          [](const FigureArrow& each) { return !isBeat(*each.message.message); });
+                          [](const FigureArrow& each) { return !each.message.message->isBeat(); });
     // When an election is decided, the votes that have counted matter more than those that come too late.
     if ((wanted.empty() && which != Arrows::none) || (which == Arrows::withoutHeartbeats && frame.victory.winner != 0))
         wanted = arrowsOfLastEvent(frame.cluster, history, book);

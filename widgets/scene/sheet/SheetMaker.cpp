@@ -225,7 +225,7 @@ void SheetMaker::leaveOut(Frame& frame) const {
     std::set<std::pair<raft::ServerId, raft::ServerId>> piles;
     const auto consider = [&](const raft::InFlight& flight, bool waits) {
         const raft::Message& message = *flight.message;
-        const bool isSpare = waits && (isBeat(message) || !piles.emplace(message.from, message.to).second);
+        const bool isSpare = waits && (message.isBeat() || !piles.emplace(message.from, message.to).second);
         const bool isAwaited = !state_.hidesMessages && std::ranges::contains(frame.delayed, flight.id);
         if ((isHidden(flight) && !isAwaited) || isSpare)
             frame.unseen.push_back(flight.id);
