@@ -32875,5 +32875,21 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>That comes too late: term %2 has been won already.</source>
         <translation>Das kommt zu spät: Term %2 ist schon gewonnen.</translation>
     </message>
+    <message>
+        <source>%1 is refused for the same reason.</source>
+        <translation>%1 wird aus demselben Grund abgelehnt.</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2, so %4 denies its vote in term %3.</source>
+        <translation>%1 hat %2 nicht, daher verweigert %4 in Term %3 seine Stimme.</translation>
+    </message>
+    <message>
+        <source>The client retries %2 at %1.</source>
+        <translation>Der Client versucht %2 erneut bei %1.</translation>
+    </message>
+    <message>
+        <source>The client retries %2 at %1, and it is committed.</source>
+        <translation>Der Client versucht %2 erneut bei %1, und der Befehl wird committet.</translation>
+    </message>
 </context>
 </TS>

@@ -32843,5 +32843,21 @@ Click to go to the event that wrote it.</source>
         <source>That comes too late: term %2 has been won already.</source>
         <translation>这来得太晚了：任期 %2 已经有人当选。</translation>
     </message>
+    <message>
+        <source>%1 is refused for the same reason.</source>
+        <translation>%1 因同样的原因被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2, so %4 denies its vote in term %3.</source>
+        <translation>%1 缺少 %2，所以 %4 在任期 %3 拒绝投票。</translation>
+    </message>
+    <message>
+        <source>The client retries %2 at %1.</source>
+        <translation>客户端向 %1 重试 %2。</translation>
+    </message>
+    <message>
+        <source>The client retries %2 at %1, and it is committed.</source>
+        <translation>客户端向 %1 重试 %2，该命令随后被提交。</translation>
+    </message>
 </context>
 </TS>

@@ -167,7 +167,7 @@ ClientFacts ClientView::factsOf(const Cluster& cluster, Time time) const {
         // A write that is sent again takes the place of its refusal.
         std::erase_if(facts.requests, [&request](const SeenRequest& old) {
             return old.request.status == RequestStatus::refused && request.command->kind != CommandKind::get &&
-                   request.status != RequestStatus::refused && *old.request.command == *request.command;
+                   *old.request.command == *request.command;
         });
         const bool isPlainWrite =
             request.command->kind == CommandKind::set || request.command->kind == CommandKind::del;

@@ -2,6 +2,7 @@
 #include "raftcore/story/Clients.h"
 
 #include "raftcore/simulation/actions/ClientActions.h"
+#include "raftcore/story/LogValues.h"
 
 #include <algorithm>
 
@@ -130,9 +131,11 @@ Clients::Latest Clients::latestOf(const Telling& telling, const std::string& key
         if (!command || command->key != key || command->kind == CommandKind::get)
             continue;
         // A session can keep a command from being executed.
-        if (command->kind != CommandKind::set || command->session != 0)
-            break;
-        return {index, {ResultKind::value, command->value}};
+        if (command->kind == CommandKind::set && command->session == 0)
+            return {index, {ResultKind::value, command->value}};
+        if (const std::optional<Store> store = storeAfter(committed, index))
+            return {index, store->read(key)};
+        break;
     }
     return {applied, host.store.read(key)};
 }

@@ -77,8 +77,7 @@ Text roleOfOwnTerm(const Telling& telling) {
     const Log& log = telling.cluster.committed();
     if (log.has(log.lastIndex()) && log.at(log.lastIndex()).kind() == EntryKind::noOp)
         return QT_TRANSLATE_NOOP("text", "A majority holds the new leader's no-op, and that commits all before it.");
-    return QT_TRANSLATE_NOOP("text",
-                             "A majority holds an entry of the leader's own term, and that commits all before it.");
+    return kOwnTermCommits;
 }
 
 Text roleOfOldAnswers(const Telling& telling) {

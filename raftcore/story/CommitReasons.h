@@ -8,6 +8,8 @@
 namespace raft::story {
 
 inline constexpr const char* kSwapSucceeds = QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.");
+inline constexpr const char* kOwnTermCommits =
+    QT_TRANSLATE_NOOP("text", "A majority holds an entry of the leader's own term, and that commits all before it.");
 
 /// Says whether the commit of this event has waited for a slow disk. Empty if no disk is slow.
 Text roleOfSlowDisks(const Telling& telling, const IndexedEntry& command);

@@ -367,8 +367,7 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
         if (wasAsked && isLessUpToDate(endOf(candidate), endOf(voter)))
             ahead.insert(id);
     }
-    Text text(QT_TRANSLATE_NOOP("text", "%1 gets no vote from %2, because the log of %1 is less up to date."),
-              {telling.name(), serverNames(ahead, telling.cluster)});
+    Text text(kGetsNoVote, {telling.name(), serverNames(ahead, telling.cluster)});
     const std::vector<IndexedEntry> lacked =
         lackedBy(telling.state().persistent.log, telling.cluster.server(*ahead.begin()).persistent.log);
     if (!lacked.empty()) {

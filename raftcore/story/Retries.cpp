@@ -3,6 +3,8 @@
 
 #include "raftcore/story/LogValues.h"
 
+#include <set>
+
 namespace raft::story {
 
 /// How many requests or entries back a first try is looked for.
@@ -21,6 +23,31 @@ bool isRetry(const Cluster& cluster, const Command& command) {
             return true;
     }
     return false;
+}
+
+void nameRetries(std::vector<StoryStep>& steps) {
+    std::set<std::string> failed;
+    for (StoryStep& step : steps) {
+        const bool isSent = step.text.source == kSent || step.text.source == kOneCommitted;
+        // These say so in their own words.
+        const bool isTold = says(step.text, kIsRetry) || says(step.text, kAppendsDuplicate);
+        // A step can also commit older commands.
+        const auto isRetried = [&](const IndexedEntry& each) {
+            return failed.contains(each.entry.command()->text()) && step.text.arguments[1] == commandNames({each});
+        };
+        if (isSent && !isTold && std::ranges::any_of(step.commands, isRetried))
+            step.text.source = step.text.source == kSent ? kRetried : kRetryCommitted;
+        for (const IndexedEntry& each : step.commands) {
+            const Command* command = each.entry.command();
+            if (!command || command->kind == CommandKind::get)
+                continue;
+            if (step.kind == StoryKind::committed)
+                failed.erase(command->text());
+            else if (each.index == 0 || step.kind == StoryKind::stuck || step.kind == StoryKind::lost ||
+                     says(step.text, kHasNoAnswer))
+                failed.insert(command->text());
+        }
+    }
 }
 
 Text arrivalOfRetry(const Telling& telling) {

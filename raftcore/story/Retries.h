@@ -3,13 +3,22 @@
 
 #include "raftcore/story/Telling.h"
 
-// A client that has had no answer sends its command again. Without a session, both tries are executed (§8).
+// A client that was refused, or has had no answer, sends its command again. Without a session, both tries are executed
+// (§8).
 
 namespace raft::story {
 
 inline constexpr const char* kIsRetry = QT_TRANSLATE_NOOP("text", "That is a retry: the first try has had no answer.");
 inline constexpr const char* kRetryMisleads =
     QT_TRANSLATE_NOOP("text", "The client is told “failed”, although its command has worked.");
+inline constexpr const char* kRetried = QT_TRANSLATE_NOOP("text", "The client retries %2 at %1.");
+inline constexpr const char* kRetryCommitted =
+    QT_TRANSLATE_NOOP("text", "The client retries %2 at %1, and it is committed.");
+
+/// Whether a text begins by saying that a client sends commands, for the first time or again.
+inline bool tellsSending(const Text& text) { return text.source == kSent || text.source == kRetried; }
+/// Rewords the folded steps that send a write whose last try was refused, stuck or lost.
+void nameRetries(std::vector<StoryStep>& steps);
 
 /// Whether this command was given by hand before, to a server that has not answered and no longer leads.
 bool isRetry(const Cluster& cluster, const Command& command);

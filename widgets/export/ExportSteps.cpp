@@ -2,7 +2,9 @@
 #include "widgets/export/ExportSteps.h"
 
 #include "raftcore/simulation/actions/Actions.h"
+#include "raftcore/story/CommitReasons.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Retries.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/StoryBook.h"
 #include "raftcore/story/folding/FoldedActions.h"
@@ -220,21 +222,27 @@ bool needsStandingForValues(const Story& story, StepsFor use, const raft::Branch
            isCommitLearntLater(outcome, history, history.stateAfter(story.back().event + 1));
 }
 
-/// Whether a server has refused the first command of this step, which is one of `story`.
-bool wasRefusedBefore(const raft::StoryStep& step, const Story& story) {
-    const std::string command = step.commands.front().entry.command()->text();
-    return std::any_of(story.data(), &step, [&command](const raft::StoryStep& each) {
-        return each.kind == raft::StoryKind::command && !each.commands.empty() && each.commands.front().index == 0 &&
-               each.commands.front().entry.command()->text() == command;
-    });
-}
-
 /// Whether a server that was cut off unseats the first leader. After an earlier change of leader, that is a side issue.
 bool isAboutReturningServer(const Story& story) {
     const auto unseats =
         std::ranges::find_if(story, [&story](const raft::StoryStep& each) { return raft::unseatsLeader(story, each); });
     return unseats != story.end() &&
            std::ranges::count(story.begin(), unseats, raft::StoryKind::leader, &raft::StoryStep::kind) <= 1;
+}
+
+/// The commit of a write without an answer has two asides, and an election that is cut out would cost more than one of
+/// them. If an earlier step has told the rule, it goes. Otherwise the client's box has to say that nothing is lost.
+raft::Text shortOutcomeOf(raft::Text text, const Story& proposed) {
+    using namespace raft::story;
+    const auto isMoral = [](const raft::Text& each) {
+        return each.source == kUnansweredIsKept || each.source == kUnansweredAreKept;
+    };
+    const auto tellsRule = [](const raft::StoryStep& each) { return says(each.text, kWaitsForNewEntry); };
+    if (std::ranges::any_of(text.next, isMoral) && std::ranges::any_of(proposed, tellsRule))
+        std::erase(text.next, raft::Text(kOwnTermCommits));
+    else
+        std::erase_if(text.next, isMoral);
+    return text;
 }
 
 /// `step` is one of `story`.
@@ -252,8 +260,8 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
                            .isRemark = raft::leavesNoTrace(step)};
     if (parts.isRemark)
         parts.shortest.clear();
-    // Otherwise the attempt that was refused would seem to be committed.
-    if (raft::tellsSendingAndCommit(step) && wasRefusedBefore(step, story))
+    // Otherwise the try that has failed would seem to be committed.
+    if (step.text.source == raft::story::kRetryCommitted)
         parts.shortest = parts.brief;
     // Otherwise a follower would turn into a candidate of a later term without a word.
     if (step.kind == raft::StoryKind::noMajority) {
@@ -266,7 +274,7 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
     if (step.text.source == raft::story::kHeals && isAboutReturningServer(story))
         parts.shortest = parts.brief;
     // That a command is sent is not the news then.
-    if (step.kind == raft::StoryKind::stuck && step.text.source == raft::story::kSent)
+    if (step.kind == raft::StoryKind::stuck && raft::story::tellsSending(step.text))
         parts.shortest = parts.brief;
     // A first election or commit only sets the scene, and the title can say how it has ended.
     if ((&step == &story.front() && step.kind == raft::StoryKind::leader) ||
@@ -276,11 +284,7 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
     if (step.event == proposed.back().event) {
         raft::Text text = raft::briefTextOf(told);
         parts.brief = wordsOf(text, step, history);
-        // The client's box says so too, and an election that is cut out would cost more.
-        std::erase_if(text.next, [](const raft::Text& each) {
-            return each.source == raft::story::kUnansweredIsKept || each.source == raft::story::kUnansweredAreKept;
-        });
-        parts.shortest = wordsOf(text, step, history);
+        parts.shortest = wordsOf(shortOutcomeOf(std::move(text), proposed), step, history);
         parts.keeping = raft::Keeping::longest;
     }
     return parts;

@@ -87,8 +87,14 @@ StoryStep changeAsOne(StepRun run) {
 /// A change that keeps its phases shows the rule of the two majorities at work, so no other needs to say it.
 void tellRuleOnce(Steps& steps) {
     bool isTold = std::ranges::any_of(steps, [](const StoryStep& each) { return each.text.source == kBeginsJoint; });
+    const auto hasRoom = [](const StoryStep& each) {
+        constexpr std::size_t kMostAsides = 3;
+        return says(each.text, kChangeNeedsBoth) && each.text.next.size() <= kMostAsides;
+    };
+    // A crowded step leaves the rule to a later one.
+    const bool hasChoice = std::ranges::any_of(steps, hasRoom);
     for (StoryStep& step : steps) {
-        if (says(step.text, kChangeNeedsBoth) && std::exchange(isTold, true))
+        if (says(step.text, kChangeNeedsBoth) && ((hasChoice && !hasRoom(step)) || std::exchange(isTold, true)))
             std::erase(step.text.next, Text(kChangeNeedsBoth));
     }
 }

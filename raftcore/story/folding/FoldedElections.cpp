@@ -205,6 +205,25 @@ Steps withoutLateRefusals(const Steps& steps, const IsPinned& isPinned) {
     return result;
 }
 
+Steps withRefusalsAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
+    // The sentence about what it lacks ends with the candidate's term.
+    const auto termOf = [](const StoryStep& step) {
+        const auto lack = std::ranges::find(step.text.next, std::string_view(kLacks), &Text::source);
+        return isRefusedForItsLog(step) && lack != step.text.next.end() ? lack->arguments.back() : std::string();
+    };
+    const auto continues = [&](StepRun run, const StoryStep& next) {
+        const StoryStep& first = run.front();
+        return run.size() == 1 && !termOf(next).empty() && termOf(next) == termOf(first) &&
+               next.commands == first.commands && !isPinned(next.event);
+    };
+    return mergedRuns(steps, continues, [&names](StepRun run) {
+        StoryStep both = run.front();
+        std::erase(both.text.next, Text(kFailsAgain));
+        addSentences(both.text, {kRefusedAlike, {names.nameOf(run.back().servers.front())}});
+        return both;
+    });
+}
+
 Steps withFailuresAsOne(const Steps& steps, const Cluster& names) {
     const auto continues = [](StepRun run, const StoryStep& next) {
         return run.back().text.source == kCannotWin && next.text.source == kCannotWin && says(next.text, kRaisesTerm) &&

@@ -32,6 +32,8 @@ void leaveOutOvertakenElections(Steps& steps);
 Steps withoutRepeatedFailures(const Steps& steps);
 /// A server that was refused before need not be refused again for a term that already has its winner.
 Steps withoutLateRefusals(const Steps& steps, const IsPinned& isPinned);
+/// Two candidates of one term that lack the same commands need only the picture of the first refusal.
+Steps withRefusalsAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned);
 /// "S1 and S2 ask for votes, but none of them can win."
 Steps withFailuresAsOne(const Steps& steps, const Cluster& names);
 /// An election takes in the old leader's giving way, and the timeout by hand that began it.

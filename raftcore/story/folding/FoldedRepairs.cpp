@@ -82,8 +82,13 @@ static StoryStep repairsAsOne(StepRun run, const Cluster& names) {
         std::all_of(parts.begin(), parts.end(), [](const StoryStep& each) { return tellsWhoDeposes(each.text); }))
         parts = {{.text = {kHearOfHigherTerm, {serverNames(deposed, names)}}}};
     for (StoryStep& step : parts) {
-        // The picture shows the message that repairs the log, and not that request or refusal.
-        if (step.text.source == kHearsOfTermLate && !repaired.empty())
+        // The picture shows the message that repairs the log, and not that request or refusal. It can have a later
+        // term.
+        const bool namesTerm = step.text.source == kHearsOfTermLate || tellsWhoDeposes(step.text);
+        if (namesTerm && !repaired.empty() && !all.commands.empty() &&
+            std::stoull(step.text.arguments[1]) < all.commands.back().entry.term)
+            step.text.source = kHearsOfHigherTerm;
+        else if (step.text.source == kHearsOfTermLate && !repaired.empty())
             step.text.source = kHearsOfTerm;
         else if (step.text.source == kRejectsOldLeader && !repaired.empty())
             step.text.source = kHearsOfTermFrom;

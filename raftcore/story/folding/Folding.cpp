@@ -485,7 +485,8 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     takeBackFalseDefeats(steps);
     takeBackFalseRescues(steps);
     leaveOutOvertakenElections(steps);
-    steps = withFailuresAsOne(withoutRepeatedFailures(withoutLateRefusals(steps, isPinned)), end);
+    steps = withRefusalsAsOne(withoutLateRefusals(steps, isPinned), end, isPinned);
+    steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
     steps = withReceiversAsOne(steps, kVotesForStopped, kSeveralVoteForStopped, end, isPinned);
     steps = withReceiversAsOne(steps, kVoteIsLate, kVotesAreLate, end, isPinned);
     steps = withReceiversAsOne(steps, kRefusesOvertaken, kRefuseOvertaken, end, isPinned);
@@ -509,6 +510,8 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
         nameEarlyTimeouts(steps);
     steps = withArrivalsInCommits(steps, isPinned);
     tellWritesDuringChange(steps);
+    if (end.clients().empty())
+        nameRetries(steps);
     return withTimeoutsAsOne(steps, end);
 }
 
@@ -517,7 +520,7 @@ static bool isConclusion(const StoryStep& step) {
     return step.kind == Kind::committed || step.kind == Kind::caughtUp || step.kind == Kind::lost ||
            step.kind == Kind::read || step.text.source == kChangeCommitted || tellsWholeChange(step) ||
            step.text.source == kChangeIsStuck || step.text.source == kLearnsCommits ||
-           (step.kind == Kind::stuck && step.text.source == kSent);
+           (step.kind == Kind::stuck && tellsSending(step.text));
 }
 
 Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {

@@ -70,6 +70,9 @@ static int importanceOf(const StoryStep& step) {
     // In the text of a later picture, it would seem to be about the change that goes on there.
     if (std::ranges::any_of(step.text.next, isChangeRefusal))
         return importanceOf(Kind::stuck);
+    // No other picture has a snapshot on its way. Of the steps about snapshots, only that one has two servers.
+    if (step.kind == Kind::snapshot && step.servers.size() == 2)
+        return importanceOf(Kind::lost);
     if (step.text.source == kTakesOver)
         return importanceOf(Kind::read);
     // Such a rule is at work only because somebody has set it up.
@@ -106,7 +109,7 @@ static bool leadsToCommit(const Steps& steps, std::size_t position) {
     if (steps[position].kind != Kind::caughtUp || position + 1 == steps.size())
         return false;
     const StoryStep& next = steps[position + 1];
-    return next.kind == Kind::committed && next.text.source != kSent && !tellsSendingAndCommit(next);
+    return next.kind == Kind::committed && !tellsSending(next.text) && !tellsSendingAndCommit(next);
 }
 
 /// The importance of steps in their places: the first election only sets the scene, and the last step ends it.

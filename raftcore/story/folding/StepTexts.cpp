@@ -58,11 +58,12 @@ bool leavesNoTrace(const StoryStep& step) {
 
 Keeping keepingOf(const StoryStep& step) {
     // Without its failure, a change would seem to have been made.
-    if (step.isAction() || step.text.source == kSent || tellsSendingAndCommit(step) ||
+    if (step.isAction() || tellsSending(step.text) || tellsSendingAndCommit(step) ||
         step.text.source == kChangeIsStuck || tellsOutcomeOfRetry(step.text))
         return Keeping::longest;
-    // Without the second, a learner would seem to vote, or to win, in what disturbs the change.
-    if (step.text.source == kLosesQuorum || (says(step.text, kCountsAsVoter) && step.kind == Kind::configuration))
+    // Without the last, a learner would seem to vote, or to win, in what disturbs the change.
+    if (step.text.source == kLosesQuorum || says(step.text, kWaitsForNewEntry) ||
+        (says(step.text, kCountsAsVoter) && step.kind == Kind::configuration))
         return Keeping::usually;
     // A leader's stepping down is the cause of the next election.
     const bool isOnWay =
@@ -119,12 +120,18 @@ Text briefTextOf(const StoryStep& step) {
 }
 
 bool tellsSendingAndCommit(const StoryStep& step) {
-    return step.text.source == kOneCommitted || step.text.source == kSomeCommitted;
+    return step.text.source == kOneCommitted || step.text.source == kSomeCommitted ||
+           step.text.source == kRetryCommitted;
 }
 
 static Text commitOf(const StoryStep& step) {
-    return {step.text.source == kOneCommitted ? kIsCommitted : QT_TRANSLATE_NOOP("text", "%1 are committed."),
+    return {step.text.source == kSomeCommitted ? QT_TRANSLATE_NOOP("text", "%1 are committed.") : kIsCommitted,
             {step.text.arguments[1]}};
+}
+
+/// The sentence for the sending alone, of a step that begins with one.
+static const char* sendingIn(const StoryStep& step) {
+    return step.text.source == kRetried || step.text.source == kRetryCommitted ? kRetried : kSent;
 }
 
 static Text withoutTimeout(const StoryStep& step) {
@@ -156,7 +163,7 @@ StoryStep forVideo(StoryStep step) {
         step.text = withoutTimeout(step);
     } else if (tellsSendingAndCommit(step)) {
         step.text.next.insert(step.text.next.begin(), commitOf(step));
-        step.text.source = kSent;
+        step.text.source = sendingIn(step);
     } else if (step.text.source == kChangeCommitted || tellsWholeChange(step)) {
         step.text = withDifferenceOfVoters(step.text);
     }
@@ -173,9 +180,9 @@ Text sendingOf(const StoryStep& step) {
     if (step.kind == Kind::read && !step.text.next.empty() && step.text.next.front().source == kReadThroughLog)
         return {kAsksThroughLog, step.text.arguments};
     const bool isCopied = !step.text.next.empty() && step.text.next.front().source == kCopiesOnlyTo;
-    const bool isLater = step.text.source == kSent && (step.commands.size() > 1 || isCopied ||
-                                                       says(step.text, kHeldUnheard) || step.kind == Kind::committed);
-    return tellsSendingAndCommit(step) || isLater ? Text(kSent, step.text.arguments) : Text();
+    const bool isLater = tellsSending(step.text) && (step.commands.size() > 1 || isCopied ||
+                                                     says(step.text, kHeldUnheard) || step.kind == Kind::committed);
+    return tellsSendingAndCommit(step) || isLater ? Text(sendingIn(step), step.text.arguments) : Text();
 }
 
 Text majorityOf(const StoryStep& step, const Cluster& then) {
@@ -203,8 +210,14 @@ Text stepDownOf(const StoryStep& step) {
 
 static Text shortRefusalOf(const StoryStep& step) {
     Text text = stepDownOf(step);
+    const auto refusal = std::ranges::find(step.text.next, std::string_view(kGetsNoVote), &Text::source);
+    const std::string& voters = (refusal == step.text.next.end() ? step.text : *refusal).arguments.back();
     for (const Text& each : step.text.next) {
-        if (each.source == kLacks)
+        // It could win without the entry if it did not need that one vote.
+        if (each.source == kLacks && each.arguments.size() > 2 && step.servers.size() == 2)
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 lacks %2, so %4 denies its vote in term %3."),
+                                {each.arguments[0], each.arguments[1], each.arguments[2], voters}});
+        else if (each.source == kLacks)
             addSentences(text, {each.arguments.size() > 2
                                     ? QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so cannot win term %3.")
                                     : QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so cannot win."),
@@ -218,10 +231,10 @@ static Text shortRefusalOf(const StoryStep& step) {
 /// The fewest words for a step in which a change is committed.
 static Text shortChangeOf(const StoryStep& step) {
     Text text = step.text;
-    // Later steps count on a greater number of votes. A leader that has removed itself steps down with the commit.
+    // Later steps count on another number of votes. A leader that has removed itself steps down with the commit.
     std::erase_if(text.next, [](const Text& each) {
         return each.source == kMajorityIsNow
-                   ? std::stoi(each.arguments[0]) <= std::stoi(each.arguments[2])
+                   ? each.arguments[0] == each.arguments[2]
                    : each.source != kChangeNeedsBoth && each.source != kVotersAfterJoint && each.source != kIsNoVoter;
     });
     return withDifferenceOfVoters(text);
@@ -291,9 +304,12 @@ Text shortestTextOf(const StoryStep& step) {
     const bool addsLearners = says(step.text, kFirstLearner) || says(step.text, kFirstLearners);
     if ((step.kind == Kind::read && tellsAnswerToRead(step)) || (step.kind == Kind::command && addsLearners))
         return text;
+    // Otherwise the try that has failed would seem to be committed.
+    if (text.source == kRetryCommitted)
+        return text;
     if (tellsSendingAndCommit(step))
         return commitOf(step);
-    if (step.kind == Kind::committed && text.source == kSent)
+    if (step.kind == Kind::committed && tellsSending(text))
         return step.text.next.front();
     // A later command can fail because of it.
     if (step.kind == Kind::committed && !step.text.next.empty() && step.text.next.back().source == kSwapSucceeds)
@@ -322,7 +338,7 @@ Text shortestTextOf(const StoryStep& step) {
     if (step.kind == Kind::stepsDown || step.kind == Kind::caughtUp || step.kind == Kind::snapshot ||
         tellsLastMessage(text) || text.source == kAsksThoughRemoved || !stepDownOf(step).empty())
         return text;
-    const bool isSending = (text.source == kSent || text.source == kCompetingSent) && !step.commands.empty() &&
+    const bool isSending = (tellsSending(text) || text.source == kCompetingSent) && !step.commands.empty() &&
                            step.commands.front().index > 0;
     if (step.kind != Kind::action && !isSending)
         return {};
@@ -404,7 +420,7 @@ static bool explainsNext(const StoryStep& step, const StoryStep& next, bool isAl
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     const bool isRefusal = step.kind == Kind::command && !step.commands.empty() && step.commands.front().index == 0;
     // The picture shows that server with a crown.
-    if (step.text.source == kSent && says(step.text, kRefusesWithoutLeader) && next.kind == Kind::leader &&
+    if (tellsSending(step.text) && says(step.text, kRefusesWithoutLeader) && next.kind == Kind::leader &&
         next.servers.front() == step.servers.front())
         return {QT_TRANSLATE_NOOP("text", "A client sends %2 to %1 before the election is won, and is refused."),
                 step.text.arguments};
@@ -421,7 +437,7 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         return text;
     }
     const bool isNotLeader = says(step.text, kRedirects) || says(step.text, kRefusesWithoutLeader);
-    if (isRefusal && isNotLeader && !isAlone && step.text.source == kSent)
+    if (isRefusal && isNotLeader && !isAlone && tellsSending(step.text))
         return {QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses %2."), step.text.arguments};
     if (isRefusal || step.text.source == kChangeCommitted || (isAlone && tellsSeveralStops(step.text)))
         return briefTextOf(step);

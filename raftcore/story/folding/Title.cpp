@@ -210,7 +210,7 @@ static bool hasWrite(const StoryStep& step) {
 static std::string troubleOfClients(const std::vector<StoryStep>& steps) {
     const auto isViolation = [](const StoryStep& each) { return each.kind == StoryKind::violation; };
     const auto isStuck = [](const StoryStep& each) {
-        return each.kind == StoryKind::stuck && each.text.source == story::kSent;
+        return each.kind == StoryKind::stuck && story::tellsSending(each.text);
     };
     const auto losesWrite = [](const StoryStep& each) { return each.kind == StoryKind::lost && hasWrite(each); };
     const auto leavesWriteOpen = [](const StoryStep& each) {

@@ -233,7 +233,7 @@ TEST_F(ElectionScenes, ACommandThatWasRefusedIsSentAgainBeforeItsCommit) {
            {"event": 115, "time": 609684, "do": "partition", "groups": [[4, 5]]},
            {"event": 177, "time": 875006, "do": "submit", "server": "leader", "command": "get lock"})",
         187, 5);
-    EXPECT_TRUE(has(textsOfGif(), "A client sends lock=alice to S5. lock=alice is committed."))
+    EXPECT_TRUE(has(textsOfGif(), "The client retries lock=alice at S5. lock=alice is committed."))
         << raft::listOf(textsOfGif(), "\n");
 }
 

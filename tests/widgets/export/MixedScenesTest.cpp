@@ -439,7 +439,7 @@ TEST_F(MixedScenes, ACommandThatArrivesJustBeforeAnotherCommitIsStillTold) {
            {"at": 724.505, "do": "submit", "server": 1, "command": "seat=Bob"})",
         148, 4);
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
-        EXPECT_TRUE(has(told, "A client sends seat=Bob to S1.")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "The client retries seat=Bob at S1.")) << raft::listOf(told, "\n");
 }
 
 TEST_F(ActedScenes, AJointChangeKeepsItsSecondPhaseAmongManyActions) {

@@ -38,8 +38,9 @@ static void addCatchingUp(const raft::Timeline& timeline, raft::EventIndex from,
     const auto termAfter = [&](raft::EventIndex event) {
         return timeline.history().stateAfter(event + 1).server(follower).persistent.currentTerm;
     };
+    const raft::Term term = termAfter(last);
     for (raft::EventIndex event = std::max(from, last - std::min(last, kFarthest)); event < last; ++event) {
-        if (!grows(event) || termAfter(event) != termAfter(last))
+        if (!grows(event) || termAfter(event) != term)
             continue;
         const raft::Text text(QT_TRANSLATE_NOOP("text", "%1 gets the missing entries in order."),
                               {cursor.cluster().nameOf(follower)});
@@ -96,9 +97,11 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
     const std::string brief = words.say(
         raft::story::counted(refusing.size(), QT_TRANSLATE_NOOP("text", "%2 finds out what %1 lacks, and sends it."),
                              QT_TRANSLATE_NOOP("text", "%2 finds out what %1 lack, and sends it."), text.arguments));
-    // A step that speaks of refusals has to show them.
-    if (const raft::Event end = cursor.event(timeline.branch(), last);
-        end.reason(raft::Reason::nextSteppedBack) || end.reason(raft::Reason::nextSkippedBack))
+    // A step that speaks of refusals has to show them. One that sends a snapshot does not speak of them.
+    const raft::Event end = cursor.event(timeline.branch(), last);
+    if (end.reason(raft::Reason::chunkSent))
+        return texts.push_back({.events = *first + 1, .text = words.say(text), .isAside = true});
+    if (end.reason(raft::Reason::nextSteppedBack) || end.reason(raft::Reason::nextSkippedBack))
         return texts.push_back({*first + 1, words.say(text)});
     texts.push_back({.events = *first + 1, .text = words.say(text), .isAside = true, .brief = brief});
     // That text must not stand over a log that grows.

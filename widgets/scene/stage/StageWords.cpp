@@ -667,10 +667,11 @@ std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number
                                            {std::to_string(side.outgoing), std::to_string(side.allOutgoing),
                                             std::to_string(side.voters), all}});
     const std::string running =
-        words.say({QT_TRANSLATE_NOOP("text", "%1 of %2 running"), {std::to_string(side.running), all}});
+        side.running < side.voters && side.allOutgoing == 0
+            ? words.say({QT_TRANSLATE_NOOP("text", "%1 of %2 running"), {std::to_string(side.running), all}})
+            : count;
     if (side.decides)
-        return {words.say(QT_TRANSLATE_NOOP("text", "majority")),
-                side.running < side.voters && side.allOutgoing == 0 ? running : count};
+        return {words.say(QT_TRANSLATE_NOOP("text", "majority")), running};
     if (side.couldDecide)
         return {words.say(QT_TRANSLATE_NOOP("text", "no majority")),
                 side.running == 0
@@ -680,7 +681,7 @@ std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number
         return {words.say(QT_TRANSLATE_NOOP("text", "cut off")), words.say(QT_TRANSLATE_NOOP("text", "no voter"))};
     const bool isMinority = side.voters * 2 < side.all && side.outgoing * 2 <= side.allOutgoing;
     return {words.say(isMinority ? QT_TRANSLATE_NOOP("text", "minority") : QT_TRANSLATE_NOOP("text", "no majority")),
-            count};
+            running};
 }
 
 Layer stageWords(const StageFacts& facts, const Frame& frame, const StageLayout& layout, const Division& division,

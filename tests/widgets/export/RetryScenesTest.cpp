@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/widgets/export/ActedScenes.h"
+
+// Scenes in which a client sends the same request again.
+
+namespace raftarium {
+
+class RetryScenes : public ActedScenes {
+protected:
+    RetryScenes() {
+        settings_.endsOnOutcome = true;
+        settings_.hasLegend = true;
+    }
+
+    static std::string writeTo(int server, int time, const std::string& command) {
+        return R"({"do": "submit", "server": )" + std::to_string(server) + R"(, "at": )" + std::to_string(time) +
+               R"(, "command": ")" + command + "\"}";
+    }
+};
+
+TEST_F(RetryScenes, AWriteAfterItsRefusalIsARetry) {
+    act(writeTo(1, 300, "x=1") + ", " + write(350, "x=1"), 40);
+    expectEverywhere("A client sends x=1 to S1.");
+    expectEverywhere("The client retries x=1 at S3");
+}
+
+TEST_F(RetryScenes, AWriteThatWasStuckElsewhereIsARetry) {
+    act(R"({"at": 300, "do": "partition", "groups": [[3]]}, )" + writeTo(3, 320, "x=1") + ", " + write(900, "x=1"), 90);
+    expectEverywhere("The client retries x=1 at S");
+}
+
+TEST_F(RetryScenes, AWriteThatHasSucceededIsNotRetried) {
+    act(writeTo(1, 300, "x=1") + ", " + write(350, "x=1") + ", " + write(450, "x=2") + ", " + write(550, "x=1"), 80);
+    EXPECT_TRUE(has(texts(), "A client sends x=1 to S3"));
+}
+
+TEST_F(RetryScenes, AnotherWriteAfterARefusalIsNoRetry) {
+    act(writeTo(1, 300, "x=1") + ", " + write(350, "x=2"), 40);
+    EXPECT_TRUE(has(texts(), "A client sends x=2 to S3"));
+}
+
+TEST_F(RetryScenes, ASecondRefusalTakesTheBoxOfTheFirst) {
+    act(writeTo(1, 300, "x=1") + ", " + writeTo(2, 350, "x=1"), 40);
+    const Texts written = wordsOfSlides();
+    EXPECT_EQ(std::ranges::count(written, "client to S1: x=1"), 1);
+    EXPECT_TRUE(has(written, "client to S2: x=1"));
+}
+
+} // namespace raftarium
