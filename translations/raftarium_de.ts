@@ -29336,10 +29336,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 wird Leader in Term %2.</translation>
     </message>
     <message>
-        <source>%1 is paused, and still believes that it leads.</source>
-        <translation>%1 ist eingefroren und hält sich noch für den Leader.</translation>
-    </message>
-    <message>
         <source>%1 gets commands, and stores them as %2.</source>
         <translation>%1 bekommt Befehle und speichert sie als %2.</translation>
     </message>
@@ -30993,10 +30989,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>a change of members</source>
         <translation>eine Änderung der Mitglieder</translation>
-    </message>
-    <message>
-        <source>%1 is on a majority, but from an earlier term, so it is not committed yet.</source>
-        <translation>%1 steht auf einer Mehrheit, stammt aber aus einem früheren Term und ist daher noch nicht committet.</translation>
     </message>
     <message>
         <source>%1 compete for votes.</source>
@@ -32890,6 +32882,50 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The client retries %2 at %1, and it is committed.</source>
         <translation>Der Client versucht %2 erneut bei %1, und der Befehl wird committet.</translation>
+    </message>
+    <message>
+        <source>The paused %1 still believes that it leads.</source>
+        <translation>Der eingefrorene %1 hält sich noch für den Leader.</translation>
+    </message>
+    <message>
+        <source>That is a majority of the new voters, who count even before the change is committed.</source>
+        <translation>Das ist eine Mehrheit der neuen Wähler. Sie zählen schon, bevor die Änderung committet ist.</translation>
+    </message>
+    <message>
+        <source>%1 is on a majority, but from an earlier term, so its commit has to wait.</source>
+        <translation>%1 steht auf einer Mehrheit, stammt aber aus einem früheren Term, also muss der Commit warten.</translation>
+    </message>
+    <message>
+        <source>The change is from an earlier term, so its commit waits for a new entry.</source>
+        <translation>Die Änderung stammt aus einem früheren Term, also wartet ihr Commit auf einen neuen Eintrag.</translation>
+    </message>
+    <message>
+        <source>The snapshot has no %1, so that key stays deleted.</source>
+        <translation>Der Snapshot enthält %1 nicht, also bleibt dieser Schlüssel gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 is cut off, and so still believes that it leads.</source>
+        <translation>%1 ist abgeschnitten und hält sich deshalb noch für den Leader.</translation>
+    </message>
+    <message>
+        <source>The retry stays committed.</source>
+        <translation>Die Wiederholung bleibt committet.</translation>
+    </message>
+    <message>
+        <source>The retry takes the place of the first try, which was never committed.</source>
+        <translation>Die Wiederholung tritt an die Stelle des ersten Versuchs, der nie committet wurde.</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, and %3 is deleted.</source>
+        <translation>%1 ist Leader von Term %2, und %3 ist gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 is cut off, but messages from before the cut wait in its queue.</source>
+        <translation>%1 ist abgeschnitten, aber in seiner Warteschlange liegen Nachrichten aus der Zeit davor.</translation>
+    </message>
+    <message>
+        <source>The news was in its queue, from before the cut.</source>
+        <translation>Die Nachricht lag schon vor der Trennung in seiner Warteschlange.</translation>
     </message>
 </context>
 </TS>

@@ -29304,10 +29304,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 成为任期 %2 的领导者。</translation>
     </message>
     <message>
-        <source>%1 is paused, and still believes that it leads.</source>
-        <translation>%1 已暂停，仍以为自己是领导者。</translation>
-    </message>
-    <message>
         <source>%1 gets commands, and stores them as %2.</source>
         <translation>%1 收到几条命令，把它们存为 %2。</translation>
     </message>
@@ -30961,10 +30957,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>a change of members</source>
         <translation>成员变更</translation>
-    </message>
-    <message>
-        <source>%1 is on a majority, but from an earlier term, so it is not committed yet.</source>
-        <translation>%1 已在多数派上，但来自更早的任期，所以尚未提交。</translation>
     </message>
     <message>
         <source>%1 compete for votes.</source>
@@ -32858,6 +32850,50 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The client retries %2 at %1, and it is committed.</source>
         <translation>客户端向 %1 重试 %2，该命令随后被提交。</translation>
+    </message>
+    <message>
+        <source>The paused %1 still believes that it leads.</source>
+        <translation>已暂停的 %1 仍以为自己是领导者。</translation>
+    </message>
+    <message>
+        <source>That is a majority of the new voters, who count even before the change is committed.</source>
+        <translation>这是新投票成员中的多数派；变更尚未提交，他们就已经算数。</translation>
+    </message>
+    <message>
+        <source>%1 is on a majority, but from an earlier term, so its commit has to wait.</source>
+        <translation>%1 已在多数派上，但它来自较早的任期，所以提交必须等待。</translation>
+    </message>
+    <message>
+        <source>The change is from an earlier term, so its commit waits for a new entry.</source>
+        <translation>这次变更来自较早的任期，所以它的提交要等待一个新条目。</translation>
+    </message>
+    <message>
+        <source>The snapshot has no %1, so that key stays deleted.</source>
+        <translation>快照中没有 %1，所以这个键仍是已删除的。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off, and so still believes that it leads.</source>
+        <translation>%1 已被隔离，所以仍以为自己是领导者。</translation>
+    </message>
+    <message>
+        <source>The retry stays committed.</source>
+        <translation>重试的命令仍保持已提交。</translation>
+    </message>
+    <message>
+        <source>The retry takes the place of the first try, which was never committed.</source>
+        <translation>重试取代了第一次尝试，后者从未被提交。</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, and %3 is deleted.</source>
+        <translation>%1 是任期 %2 的领导者，%3 已被删除。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off, but messages from before the cut wait in its queue.</source>
+        <translation>%1 已被隔离，但隔离前的消息还在它的队列里。</translation>
+    </message>
+    <message>
+        <source>The news was in its queue, from before the cut.</source>
+        <translation>这条消息在隔离前就已在它的队列里。</translation>
     </message>
 </context>
 </TS>

@@ -76,6 +76,19 @@ static ServerSet aheadByChange(const Cluster& cluster, const ServerState& asker)
     return ahead;
 }
 
+/// Whether these servers are a majority of a configuration that is on its way to the asker. It counts once it arrives.
+static bool isMajoritySoon(const Cluster& cluster, ServerId asker, const ServerSet& servers) {
+    const auto decides = [&servers](const Entry& each) {
+        return each.configuration() && each.configuration()->isMajority(servers);
+    };
+    return std::ranges::any_of(cluster.inFlight(), [&](const InFlight& each) {
+        const auto* request = std::get_if<AppendEntries>(&each.message->body);
+        return request && each.message->to == asker && each.fate == LossReason::none &&
+               each.message->term >= cluster.server(asker).persistent.currentTerm &&
+               std::ranges::any_of(request->entries, decides);
+    });
+}
+
 bool mayElect(const Cluster& cluster) {
     const bool isFinal = areLogsFinal(cluster);
     return std::any_of(cluster.hosts().begin(), cluster.hosts().end(), [&](const Host& host) {
@@ -89,7 +102,7 @@ bool mayElect(const Cluster& cluster) {
             voters = voters.without(aheadByChange(cluster, state));
         if (state.role == Role::candidate)
             voters = voters.united(state.votesGranted);
-        return state.configuration.isMajority(voters);
+        return state.configuration.isMajority(voters) || isMajoritySoon(cluster, host.id(), voters);
     });
 }
 

@@ -164,10 +164,13 @@ ClientFacts ClientView::factsOf(const Cluster& cluster, Time time) const {
         const Request& request = traced.answer && traced.committedAfter <= cluster.eventCount()
                                      ? *traced.answer
                                      : cluster.requests()[static_cast<std::size_t>(id - 1)];
-        // A write that is sent again takes the place of its refusal.
+        // A write that is sent again takes the place of its refusal. Once it has succeeded, nobody waits for a first
+        // try.
         std::erase_if(facts.requests, [&request](const SeenRequest& old) {
-            return old.request.status == RequestStatus::refused && request.command->kind != CommandKind::get &&
-                   *old.request.command == *request.command;
+            const bool isGivenUp = request.status == RequestStatus::answered && old.request.server != request.server &&
+                                   (old.request.status == RequestStatus::waiting || old.fate == WriteFate::lost);
+            return (old.request.status == RequestStatus::refused || isGivenUp) &&
+                   request.command->kind != CommandKind::get && *old.request.command == *request.command;
         });
         const bool isPlainWrite =
             request.command->kind == CommandKind::set || request.command->kind == CommandKind::del;

@@ -591,6 +591,12 @@ void Commands::tellLost(const Telling& telling, const std::vector<Key>& keys, bo
     if (lost.empty())
         return;
     std::vector<IndexedEntry> others = inPlacesOf(lost, telling.cluster.committed());
+    if (isReplaced && lost.size() == 1 && !others.empty() && others.front().entry.command() &&
+        lost.front().entry.term < others.front().entry.term &&
+        areDuplicates(lost.front().entry, others.front().entry)) {
+        telling.tell(StoryKind::lost, kRetryReplaces, serversWith(0, holders), std::move(lost));
+        return;
+    }
     // An entry without a name is called by its index, whatever has taken its place.
     for (IndexedEntry& each : others)
         each.entry = lost.front().entry.command()->isNamed() ? each.entry : Entry{each.entry.term};

@@ -468,6 +468,16 @@ static Text onlyHolderText(const Telling& telling, const ServerSet& voters) {
             {commandNames(lacked)}};
 }
 
+/// Whether the winner has a majority only by a configuration that is not committed.
+static bool winsByOpenChange(const Telling& telling, ServerSet voters) {
+    const ServerState& state = telling.state();
+    voters.insert(state.id);
+    return telling.isSound && !telling.host->isGuest() && !state.earlierConfigurations.empty() &&
+           state.configurationIndex > telling.cluster.committed().lastIndex() &&
+           state.configuration.isMajority(voters) &&
+           !state.earlierConfigurations.back().configuration.isMajority(voters);
+}
+
 /// Its votes wait for it, so it can still win a term that seems to have no winner.
 static bool hasPausedCandidate(const Cluster& cluster) {
     return std::ranges::any_of(cluster.hosts(), [](const Host& host) {
@@ -485,6 +495,8 @@ void Elections::win(const Telling& telling, const Seen& before) {
     if (telling.host->isGuest())
         voters = {};
     Text text = victoryText(telling.cluster, state.id, voters);
+    if (!voters.empty() && winsByOpenChange(telling, voters))
+        addSentences(text, kWinsByOpenChange);
     if (telling.host->clock.speed() > kTrueSpeed && !prompted_.contains(state.id))
         addSentences(text, {attempts_ == 1 && first_ == state.id
                                 ? QT_TRANSLATE_NOOP("text", "With its fast clock, %1 was the first to time out.")
@@ -508,7 +520,7 @@ void Elections::win(const Telling& telling, const Seen& before) {
         if (!leads(other) || !isKnown || other.server.state().persistent.currentTerm >= term)
             continue;
         if (other.paused)
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "%1 is paused, and still believes that it leads."),
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "The paused %1 still believes that it leads."),
                                 {telling.cluster.nameOf(other.id())}});
         else
             unaware.insert(other.id());

@@ -108,6 +108,14 @@ static Text leftOutOfSnapshotText(const Telling& telling) {
             {commandNames(open), telling.name()}};
 }
 
+/// A deletion leaves no trace in a snapshot. Empty unless the event's server has one without a key that was deleted.
+static Text deletionInSnapshotText(const Telling& telling) {
+    const std::string key = deletedKey(telling.cluster.committed(), telling.state().persistent.log.baseIndex());
+    if (key.empty() || !telling.isSound || !telling.cluster.clients().empty())
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "The snapshot has no %1, so that key stays deleted."), {key}};
+}
+
 /// What a snapshot has kept of the commands that it replaces. Empty if there are no values, or many.
 static Text valuesInSnapshotText(const Host& host) {
     constexpr std::size_t kMostNamed = 3;
@@ -404,6 +412,8 @@ void Followers::checkCaughtUp(const Telling& telling) {
               {telling.name(),
                commandNamesBeside(got, repair.deleted.empty() ? earlierTriesOf(got, telling.state().persistent.log)
                                                               : repair.deleted)});
+    if (telling.reason(Reason::snapshotInstalled))
+        addSentences(text, deletionInSnapshotText(telling));
     // The snapshot was sent while the server was away, so no step has told why.
     if (repair.hasSnapshot && !repair.getsSnapshot)
         addSentences(text,

@@ -23,4 +23,15 @@ bool isFailedSwap(const Log& log, Index index) {
     return store && store->apply(*command, index).kind != ResultKind::done;
 }
 
+std::string deletedKey(const Log& log, Index last) {
+    constexpr Index kMostLookedAt = 10;
+    const std::optional<Store> store = log.has(last) ? storeAfter(log, last) : std::nullopt;
+    for (Index index = last; store && log.has(index) && index + kMostLookedAt > last; --index) {
+        const Command* command = log.at(index).command();
+        if (command && command->kind == CommandKind::del && !store->find(command->key))
+            return shortened(printable(command->key), 24);
+    }
+    return {};
+}
+
 } // namespace raft

@@ -13,5 +13,8 @@ namespace raft {
 std::optional<Store> storeAfter(const Log& log, Index last);
 /// Whether this entry is a compare-and-set that is known to change nothing.
 bool isFailedSwap(const Log& log, Index index);
+/// A key that one of the last entries up to `last` has deleted, and that has no value after them. Empty if there is
+/// none, or if that is not known.
+std::string deletedKey(const Log& log, Index last);
 
 } // namespace raft

@@ -140,6 +140,15 @@ static int turnOf(const StoryStep& step) {
     return kind == StoryKind::mistake ? 1 : 2;
 }
 
+/// What has waited at a paused server would otherwise seem to cross the cut.
+void Narrator::tellQueuedMessage(const Telling& telling, StoryStep& step) {
+    if ((step.kind == StoryKind::stepsDown || step.kind == StoryKind::caughtUp) && telling.sender() != 0 &&
+        telling.event.message->arrived && !telling.host->isGuest() &&
+        telling.cluster.network().isCut(telling.sender(), telling.host->id()) &&
+        std::exchange(queueToldAt_, step.time) != step.time)
+        addSentences(step.text, kWasQueued);
+}
+
 void Narrator::observe(const Event& event, const Cluster& after, const Safety& safety, std::vector<StoryStep>& steps) {
     const std::size_t before = steps.size();
     last_ = event.record;
@@ -167,6 +176,7 @@ void Narrator::observe(const Event& event, const Cluster& after, const Safety& s
     tellViolations(telling, safety);
     if (steps.size() == before)
         return;
+    tellQueuedMessage(telling, steps[before]);
     // Within an event, causes come before their effects.
     std::stable_sort(steps.begin() + static_cast<std::ptrdiff_t>(before), steps.end(),
                      [](const StoryStep& a, const StoryStep& b) { return turnOf(a) < turnOf(b); });
@@ -333,7 +343,15 @@ static Text stillCutOffText(const Telling& telling, Prospect now) {
         !telling.event.action->is<action::Restart, action::Resume>() ||
         !cluster.network().isCut(cluster.leader(), telling.host->id()))
         return {};
-    return {kIsStillCutOff, {telling.name()}};
+    const auto waits = [&](const InFlight& each) {
+        return each.arrived && each.message->to == telling.host->id() && each.message->from == cluster.leader() &&
+               each.message->term > telling.state().persistent.currentTerm;
+    };
+    if (std::ranges::any_of(cluster.inFlight(), waits))
+        return {kQueueOutlastsCut, {telling.name()}};
+    return {leads(*telling.host) ? QT_TRANSLATE_NOOP("text", "%1 is cut off, and so still believes that it leads.")
+                                 : kIsStillCutOff,
+            {telling.name()}};
 }
 
 /// Only the first of the elections without a majority is told, so this says where they have led.

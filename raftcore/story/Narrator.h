@@ -33,6 +33,7 @@ private:
     void addProspect(const story::Telling& telling, StoryStep& step, story::Prospect now, bool isFault,
                      bool isHarmless);
     [[nodiscard]] ServerSet followSides(const story::Telling& telling);
+    void tellQueuedMessage(const story::Telling& telling, StoryStep& step);
     void tellMistakes(const story::Telling& telling);
     [[nodiscard]] bool hasViolation(const Safety& safety) const;
     void tellViolations(const story::Telling& telling, const Safety& safety);
@@ -57,6 +58,8 @@ private:
     Sides sides_;
     Sides sidesBefore_;
     Time changedAt_ = kNever;
+    /// When a server behind a cut was last said to have read its queue.
+    Time queueToldAt_ = kNever;
     std::vector<Defect> mistakes_;
     /// The number of events before it began, how many violations it has dealt with, and their properties.
     EventIndex first_;

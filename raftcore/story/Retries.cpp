@@ -27,7 +27,16 @@ bool isRetry(const Cluster& cluster, const Command& command) {
 
 void nameRetries(std::vector<StoryStep>& steps) {
     std::set<std::string> failed;
+    std::optional<Index> replaced;
     for (StoryStep& step : steps) {
+        // The deletion of a first try would seem to be the loss of its write.
+        if (step.kind == StoryKind::caughtUp && replaced &&
+            std::ranges::contains(step.commands, *replaced, &IndexedEntry::index)) {
+            addSentences(step.text, QT_TRANSLATE_NOOP("text", "The retry stays committed."));
+            replaced.reset();
+        }
+        if (says(step.text, kRetryReplaces))
+            replaced = step.commands.back().index;
         const bool isSent = step.text.source == kSent || step.text.source == kOneCommitted;
         // These say so in their own words.
         const bool isTold = says(step.text, kIsRetry) || says(step.text, kAppendsDuplicate);

@@ -3,6 +3,7 @@
 
 #include "raftcore/explain/Reach.h"
 #include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/LogValues.h"
 #include "raftcore/story/Names.h"
 
 #include <algorithm>
@@ -294,6 +295,11 @@ static Text leaderText(const Cluster& cluster, const Host& leader) {
         return {QT_TRANSLATE_NOOP("text", "%1 leads."), {name}};
     // A leader that has not applied all that is committed would name an old value.
     const bool isCurrent = !leader.isGuest() && leader.server.state().lastApplied == cluster.committed().lastIndex();
+    if (const std::string key = isCurrent && leader.store.keys().empty()
+                                    ? deletedKey(cluster.committed(), cluster.committed().lastIndex())
+                                    : std::string();
+        !key.empty())
+        return {QT_TRANSLATE_NOOP("text", "%1 leads term %2, and %3 is deleted."), {name, term, key}};
     if (!isCurrent || leader.store.keys().size() != 1)
         return {QT_TRANSLATE_NOOP("text", "%1 leads term %2."), {name, term}};
     Text text(QT_TRANSLATE_NOOP("text", "%1 leads term %2, and %3 is %4."), {name, term});

@@ -8,6 +8,11 @@
 
 namespace raft::story {
 
+/// For a paused server that runs again behind a cut.
+inline constexpr const char* kQueueOutlastsCut =
+    QT_TRANSLATE_NOOP("text", "%1 is cut off, but messages from before the cut wait in its queue.");
+inline constexpr const char* kWasQueued = QT_TRANSLATE_NOOP("text", "The news was in its queue, from before the cut.");
+
 /// Whether "cannot" can be said of this cluster: its servers are ours, and keep the rules.
 bool isPredictable(const Cluster& cluster);
 

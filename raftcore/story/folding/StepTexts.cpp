@@ -22,7 +22,7 @@ using Kind = StoryKind;
 
 constexpr const char* kCatchesUpInShort = QT_TRANSLATE_NOOP("text", "%1 catches up.");
 constexpr const char* kWaitsInShort =
-    QT_TRANSLATE_NOOP("text", "%1 is on a majority, but from an earlier term, so it is not committed yet.");
+    QT_TRANSLATE_NOOP("text", "%1 is on a majority, but from an earlier term, so its commit has to wait.");
 } // namespace
 
 bool isRefusedForItsLog(const StoryStep& step) { return step.kind == Kind::noWinner && !step.commands.empty(); }
@@ -59,11 +59,12 @@ bool leavesNoTrace(const StoryStep& step) {
 Keeping keepingOf(const StoryStep& step) {
     // Without its failure, a change would seem to have been made.
     if (step.isAction() || tellsSending(step.text) || tellsSendingAndCommit(step) ||
-        step.text.source == kChangeIsStuck || tellsOutcomeOfRetry(step.text))
+        step.text.source == kChangeIsStuck || tellsOutcomeOfRetry(step.text) || tellsAnswerToRead(step) ||
+        step.kind == Kind::violation)
         return Keeping::longest;
-    // Without the last, a learner would seem to vote, or to win, in what disturbs the change.
+    // Without the last, the wrong servers would seem to vote, or to win, in what disturbs a change.
     if (step.text.source == kLosesQuorum || says(step.text, kWaitsForNewEntry) ||
-        (says(step.text, kCountsAsVoter) && step.kind == Kind::configuration))
+        (step.kind == Kind::configuration && (step.text.source == kEndsJoint || says(step.text, kCountsAsVoter))))
         return Keeping::usually;
     // A leader's stepping down is the cause of the next election.
     const bool isOnWay =
@@ -258,8 +259,9 @@ static bool needsItsAsides(const StoryStep& step) {
            tellsOutcomeOfRetry(step.text) || says(step.text, kExecutedAgain) || says(step.text, kWaitsForNewEntry) ||
            step.text.source == kAsksThroughLog || step.text.source == kLosesQuorum ||
            says(step.text, kHeartbeatsGoOn) || says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) ||
-           says(step.text, kTermIsTaken) || says(step.text, kWinsTooLate) || says(step.text, kSwapFindsNothing) ||
-           says(step.text, kSwapFindsOther) || (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration) ||
+           says(step.text, kTermIsTaken) || says(step.text, kWinsTooLate) || says(step.text, kWinsByOpenChange) ||
+           says(step.text, kWasQueued) || says(step.text, kSwapFindsNothing) || says(step.text, kSwapFindsOther) ||
+
            std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal);
 }
 
@@ -269,12 +271,12 @@ static Text shortActionOf(const StoryStep& step) {
     for (const Text& each : step.text.next) {
         if (tellsUncounted(each) || (isMajorityThePoint(step.text) && tellsMajorityKept(each)) ||
             each.source == kTooFewBeforeChange || each.source == kOthersCanElectNow || each.source == kBackInTime ||
-            each.source == kBackTooLate || each.source == kIsStillCutOff || each.source == kFirstLearner ||
-            each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer ||
-            each.source == kHeldUnknown || each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm ||
-            each.source == kOneRejoins || each.source == kSeveralRejoin || each.source == kIsOnlyLearner ||
-            each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware || each.source == kChangeIsOpen ||
-            each.source == kVoteComesTooLate || each.source == kVotesComeTooLate)
+            each.source == kBackTooLate || each.source == kIsStillCutOff || each.source == kQueueOutlastsCut ||
+            each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort ||
+            each.source == kHasNoAnswer || each.source == kHeldUnknown || each.source == kCatchesUpFirst ||
+            each.source == kKeepsHigherTerm || each.source == kOneRejoins || each.source == kSeveralRejoin ||
+            each.source == kIsOnlyLearner || each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware ||
+            each.source == kChangeIsOpen || each.source == kVoteComesTooLate || each.source == kVotesComeTooLate)
             addSentences(text, each);
     }
     return text;
@@ -297,6 +299,13 @@ Text shortestTextOf(const StoryStep& step) {
         addSentences(text, kIsRetry);
         return text;
     }
+    // A stale read, and not the name of the guarantee that it breaks, is what its author wants to show.
+    if (step.kind == Kind::violation) {
+        text.next.assign(step.text.next.begin(), step.text.next.begin() + (step.text.next.empty() ? 0 : 1));
+        return text;
+    }
+    if (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration)
+        return QT_TRANSLATE_NOOP("text", "The change is from an earlier term, so its commit waits for a new entry.");
     if (needsItsAsides(step))
         return briefTextOf(step);
     if (step.kind == Kind::stepsDown && text.source == kHearsOfTerm)
@@ -308,7 +317,7 @@ Text shortestTextOf(const StoryStep& step) {
     if (text.source == kRetryCommitted)
         return text;
     if (tellsSendingAndCommit(step))
-        return commitOf(step);
+        text = commitOf(step);
     if (step.kind == Kind::committed && tellsSending(text))
         return step.text.next.front();
     // A later command can fail because of it.

@@ -96,4 +96,72 @@ TEST_F(CombinedScenes, AReadMissesASwapThatOnlyACrashedLeaderApplied) {
     EXPECT_TRUE(has(texts(), "That is out of date: x was already 2")) << raft::listOf(texts(), "\n");
 }
 
+TEST_F(CombinedScenes, AVideoThatIsShortOfTimeKeepsAStaleRead) {
+    act(write(504, "seat=free") + R"(, {"at": 693, "do": "partition", "groups": [[2]]}, )" +
+            write(767, "cas seat free ann") +
+            R"(, {"at": 865, "do": "read", "key": "seat", "server": 2, "mode": "local"}, )" +
+            write(1007, "cas seat free bob") + R"(, {"at": 1140, "do": "healAll"})",
+        133);
+    expectEverywhere("A client reads seat=free from S2. That is out of date");
+    expectEverywhere("so seat is now “ann”");
+}
+
+TEST_F(CombinedScenes, AConfigurationOnItsWayCanStillElectALeader) {
+    act(write(293, "job=7") + R"(, {"at": 658.433, "do": "stop", "server": 4},
+            {"at": 798.082, "do": "changeConfiguration", "voters": [1, 2, 3], "method": "joint"},
+            {"at": 830.189, "do": "stop", "server": 3}, )" +
+            write(1149, "job=8"),
+        169, 4, R"({"jointConsensus": true})");
+    EXPECT_FALSE(has(texts(), "nobody can be elected"));
+    expectEverywhere("That is a majority of the new voters, who count even before the change is committed.");
+    EXPECT_TRUE(has(textsOfGif(), "appends the new one"));
+}
+
+TEST_F(CombinedScenes, MessagesThatWaitedDoNotSeemToCrossACut) {
+    act(R"({"at": 300, "do": "pause", "server": 3}, )" + write(800, "x=2") +
+            R"(, {"at": 1000, "do": "partition", "groups": [[3]]}, {"at": 1100, "do": "resume", "server": 3})",
+        140);
+    expectEverywhere("messages from before the cut wait in its queue");
+    expectEverywhere("The news was in its queue, from before the cut.");
+    const scene::VideoScript video = gif();
+    std::size_t waiting = 0;
+    for (std::size_t frame = 0; frame < video.frames.size(); ++frame) {
+        const raft::Cluster then = history().stateAfter(video.frames[frame].events);
+        if (then.findHost(3)->paused || !then.network().hasCuts())
+            continue;
+        for (const scene::MessageFact& each : factsOf(video, frame).messages) {
+            if (const raft::InFlight* flight = then.findMessage(each.id); flight && flight->arrived) {
+                EXPECT_GT(each.queued, 0U) << frame;
+                ++waiting;
+            }
+        }
+    }
+    EXPECT_GT(waiting, 0U);
+}
+
+TEST_F(CombinedScenes, ALeaderThatWakesBehindACutIsNotCutOffFromALeader) {
+    act(R"({"at": 300, "do": "partition", "groups": [[3]]}, {"at": 310, "do": "pause", "server": 3}, )" +
+            write(800, "x=2") + R"(, {"at": 1100, "do": "resume", "server": 3})",
+        110);
+    EXPECT_TRUE(has(texts(), "is cut off, and so still believes that it leads."));
+    EXPECT_TRUE(has(texts(), "The paused S3 still believes that it leads."));
+}
+
+TEST_F(CombinedScenes, AKeyThatASnapshotLacksIsSaidToStayDeleted) {
+    act(write(345, "token=abc") + R"(, {"at": 544, "do": "stop", "server": 4}, )" + write(685, "del token") +
+            R"(, {"at": 876, "do": "snapshot", "server": 3}, {"at": 1012, "do": "restart", "server": 4},
+                 {"at": 1211, "do": "transfer", "to": 4})",
+        190, 4, R"({"leadershipTransfer": true, "snapshots": {"everyEntries": 0, "chunkBytes": 1000}})");
+    expectEverywhere("The snapshot has no token, so that key stays deleted.");
+    EXPECT_TRUE(has(texts(), "S4 leads term 2, and token is deleted."));
+}
+
+TEST_F(CombinedScenes, AKeyThatWasSetAgainIsNotSaidToStayDeleted) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(350, "del token") + ", " + write(450, "token=new") +
+            R"(, {"at": 600, "do": "snapshot", "server": 3}, {"at": 700, "do": "restart", "server": 1})",
+        110, 3, R"({"snapshots": {"everyEntries": 0, "chunkBytes": 1000}})");
+    EXPECT_TRUE(has(texts(), "installs the snapshot"));
+    EXPECT_FALSE(has(texts(), "deleted"));
+}
+
 } // namespace raftarium

@@ -133,7 +133,9 @@ TEST_F(ReasonScenes, AChangeOfAnEarlierLeaderWaitsForANewEntry) {
            {"event": 81, "time": 463049, "do": "stop", "server": 3},
            {"event": 141, "time": 927647, "do": "submit", "server": "leader", "command": "set x 2"})",
         180, 5, R"({"leaderStickiness": true, "jointConsensus": true})");
-    expectEverywhere("can commit it only together with an entry of its own term.");
+    EXPECT_TRUE(has(texts(), "can commit it only together with an entry of its own term."));
+    for (const Texts& told : {texts(StepsFor::figure), textsOfGif()})
+        EXPECT_TRUE(has(told, "The change is from an earlier term, so its commit waits for a new entry."));
     const std::string figure = raft::listOf(texts(StepsFor::figure), "\n");
     EXPECT_LT(figure.find("sends x=2"), figure.find("x=2 is committed")) << figure;
 }

@@ -46,4 +46,14 @@ TEST_F(RetryScenes, ASecondRefusalTakesTheBoxOfTheFirst) {
     EXPECT_TRUE(has(written, "client to S2: x=1"));
 }
 
+TEST_F(RetryScenes, ARetryThatReplacesItsFirstTryIsNoLoss) {
+    act(R"({"at": 300, "do": "partition", "groups": [[3]]}, )" + writeTo(3, 320, "x=1") + ", " + write(900, "x=1") +
+            R"(, {"at": 1100, "do": "healAll"})",
+        170);
+    expectEverywhere("The retry takes the place of the first try");
+    expectEverywhere("The retry stays committed.");
+    EXPECT_FALSE(has(texts(), "is lost:"));
+    EXPECT_FALSE(has(wordsOfSlides(), "no answer, and lost"));
+}
+
 } // namespace raftarium

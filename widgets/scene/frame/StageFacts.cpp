@@ -247,6 +247,9 @@ void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
         fact.isLost = frame.options.isRecording && flight.fate == raft::LossReason::blocked;
         if (frame.towardsLoss > 0 && isLostAtOnce(flight))
             fact.towardsLoss = frame.towardsLoss;
+        // It has waited at a paused server since before the cut, and must not be drawn as lost there.
+        if (flight.arrived && frame.cluster.network().isCut(fact.from, fact.to))
+            std::tie(fact.part, fact.queued) = std::pair(1.0, 1U);
     }
     for (const raft::Host& host : frame.cluster.hosts()) {
         std::uint32_t place = 0;

@@ -667,7 +667,7 @@ std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number
                                            {std::to_string(side.outgoing), std::to_string(side.allOutgoing),
                                             std::to_string(side.voters), all}});
     const std::string running =
-        side.running < side.voters && side.allOutgoing == 0
+        side.running > 0 && side.running < side.voters && side.allOutgoing == 0
             ? words.say({QT_TRANSLATE_NOOP("text", "%1 of %2 running"), {std::to_string(side.running), all}})
             : count;
     if (side.decides)
