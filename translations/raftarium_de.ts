@@ -32888,10 +32888,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Der eingefrorene %1 hält sich noch für den Leader.</translation>
     </message>
     <message>
-        <source>That is a majority of the new voters, who count even before the change is committed.</source>
-        <translation>Das ist eine Mehrheit der neuen Wähler. Sie zählen schon, bevor die Änderung committet ist.</translation>
-    </message>
-    <message>
         <source>%1 is on a majority, but from an earlier term, so its commit has to wait.</source>
         <translation>%1 steht auf einer Mehrheit, stammt aber aus einem früheren Term, also muss der Commit warten.</translation>
     </message>
@@ -32926,6 +32922,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The news was in its queue, from before the cut.</source>
         <translation>Die Nachricht lag schon vor der Trennung in seiner Warteschlange.</translation>
+    </message>
+    <message>
+        <source>A majority of the new voters is enough, even before the change is committed.</source>
+        <translation>Eine Mehrheit der neuen Wähler genügt, schon bevor die Änderung committet ist.</translation>
+    </message>
+    <message>
+        <source>Before that, %1 has lost term %3, because it lacks %2.</source>
+        <translation>Zuvor hat %1 Term %3 verloren, weil ihm %2 fehlt.</translation>
     </message>
 </context>
 </TS>

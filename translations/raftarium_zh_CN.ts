@@ -32856,10 +32856,6 @@ Click to go to the event that wrote it.</source>
         <translation>已暂停的 %1 仍以为自己是领导者。</translation>
     </message>
     <message>
-        <source>That is a majority of the new voters, who count even before the change is committed.</source>
-        <translation>这是新投票成员中的多数派；变更尚未提交，他们就已经算数。</translation>
-    </message>
-    <message>
         <source>%1 is on a majority, but from an earlier term, so its commit has to wait.</source>
         <translation>%1 已在多数派上，但它来自较早的任期，所以提交必须等待。</translation>
     </message>
@@ -32894,6 +32890,14 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The news was in its queue, from before the cut.</source>
         <translation>这条消息在隔离前就已在它的队列里。</translation>
+    </message>
+    <message>
+        <source>A majority of the new voters is enough, even before the change is committed.</source>
+        <translation>即使变更尚未提交，新投票成员中的多数派也已足够。</translation>
+    </message>
+    <message>
+        <source>Before that, %1 has lost term %3, because it lacks %2.</source>
+        <translation>此前 %1 输掉了任期 %3，因为它缺少 %2。</translation>
     </message>
 </context>
 </TS>

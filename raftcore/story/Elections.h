@@ -13,7 +13,7 @@ inline constexpr const char* kGetsNoVote =
     QT_TRANSLATE_NOOP("text", "%1 gets no vote from %2, because the log of %1 is less up to date.");
 inline constexpr const char* kRefusedAlike = QT_TRANSLATE_NOOP("text", "%1 is refused for the same reason.");
 inline constexpr const char* kWinsByOpenChange =
-    QT_TRANSLATE_NOOP("text", "That is a majority of the new voters, who count even before the change is committed.");
+    QT_TRANSLATE_NOOP("text", "A majority of the new voters is enough, even before the change is committed.");
 
 /// For a candidate that has crashed.
 inline constexpr const char* kVoteComesTooLate = QT_TRANSLATE_NOOP("text", "The vote of %1 comes too late.");

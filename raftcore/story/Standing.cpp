@@ -179,8 +179,8 @@ static bool isOtherHalfStuck(const Cluster& cluster, ServerId leader) {
     return apart > 1 && 2 * apart == voters.size() && !explaining::mayElect(cluster);
 }
 
-/// Empty unless the leader has its majority only because voters that are down have been removed.
-static Text gainOfShrinkingText(const Cluster& cluster, ServerId leader, const ServerSet& reached) {
+Text gainOfShrinkingText(const Cluster& cluster, ServerId leader) {
+    const ServerSet reached = reachOf(cluster, leader, MessageKind::appendEntries);
     const Configuration& first = *cluster.findHost(leader)->initial;
     const ServerSet& voters = cluster.server(leader).configuration.voters;
     const auto isBack = [&](const Host& host) {
@@ -226,7 +226,7 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
               {cluster.nameOf(leader), number(reached.intersection(members.voters).size()),
                countOfVoters(members.voters, cluster)});
     if (before == Prospect::leaderHasMajority)
-        addSentences(text, gainOfShrinkingText(cluster, leader, reached));
+        addSentences(text, gainOfShrinkingText(cluster, leader));
     return text;
 }
 

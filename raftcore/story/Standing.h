@@ -45,6 +45,8 @@ enum class Prospect : std::uint8_t {
 Prospect prospectOf(const Cluster& cluster);
 /// A sentence for each but `unknown`. `before` is the prospect before the last action.
 Text prospectText(const Cluster& cluster, Prospect now, Prospect before);
+/// Empty unless the leader has its majority only because voters that are down have been removed.
+Text gainOfShrinkingText(const Cluster& cluster, ServerId leader);
 
 /// Why a follower keeps a command that its leader does not have. Empty unless its log goes on beyond the leader's.
 Text unopposedText(const Cluster& cluster, ServerId follower);

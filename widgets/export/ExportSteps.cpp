@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/CommitReasons.h"
+#include "raftcore/story/LogValues.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Retries.h"
 #include "raftcore/story/Standing.h"
@@ -173,7 +174,11 @@ bool isCommitLearntLater(const raft::StoryStep& step, const raft::BranchHistory&
     if (step.commands.empty())
         return false;
     const raft::Cluster then = history.stateAfter(step.event + 1);
-    return std::ranges::any_of(then.hosts(), [&, index = step.commands.back().index](const raft::Host& host) {
+    raft::Index index = step.commands.back().index;
+    // A compare-and-set that fails changes no value.
+    while (end.committed().has(index) && raft::isFailedSwap(end.committed(), index))
+        --index;
+    return std::ranges::any_of(then.hosts(), [&](const raft::Host& host) {
         const raft::Host* later = end.findHost(host.id());
         return host.server.state().commitIndex < index && later && later->server.state().commitIndex >= index;
     });

@@ -82,6 +82,16 @@ static std::size_t firstTellingRead(const Steps& steps) {
     return steps.size();
 }
 
+/// Without a word about a refusal that has no step, the winner's term and the candidate's defeat would have no reason.
+static void addRefusal(Steps& later, const StoryStep& refusal) {
+    const auto lack = std::ranges::find(refusal.text.next, std::string_view(kLacks), &Text::source);
+    const auto victory = std::ranges::find_last(later, StoryKind::leader, &StoryStep::kind).begin();
+    if (lack != refusal.text.next.end() && lack->arguments.size() > 2 && victory != later.end() &&
+        isVictory(victory->text) && !says(victory->text, kWasRefused) &&
+        std::stoull(lack->arguments[2]) < std::stoull(victory->text.arguments[1]))
+        addSentences(victory->text, {kWasRefused, lack->arguments});
+}
+
 Steps withoutAttempts(const Steps& steps) {
     Steps result;
     bool isWonLater = false;
@@ -101,6 +111,8 @@ Steps withoutAttempts(const Steps& steps) {
             continue;
         if (!isAttempt || !isWonLater || isByHand || failsByHand)
             result.push_back(step);
+        else if (isRefusedForItsLog(step))
+            addRefusal(result, step);
         else if (i > 0)
             addTimeout(*std::find_if(result.rbegin(), std::prev(result.rend()),
                                      [](const StoryStep& each) { return each.text.source != kOldLeaderRefused; }),

@@ -11,6 +11,8 @@ namespace raft::story {
 
 inline constexpr const char* kAsksAgain = QT_TRANSLATE_NOOP("text", "%1 tries again, in term %2.");
 inline constexpr const char* kFailsAgain = QT_TRANSLATE_NOOP("text", "Its next attempt fails too.");
+inline constexpr const char* kWasRefused =
+    QT_TRANSLATE_NOOP("text", "Before that, %1 has lost term %3, because it lacks %2.");
 inline constexpr const char* kOnlyNoLongerHears = QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader.");
 
 /// True if a story has few elections, and nothing else happens.

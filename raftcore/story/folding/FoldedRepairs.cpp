@@ -21,7 +21,7 @@ static Text deletionsText(StepRun run) {
         addSentences(each, hasDeleted ? step.text.next.front() : Text());
     }
     if (all.size() == 1 && !each.empty())
-        return {QT_TRANSLATE_NOOP("text", "They have deleted %1 because of a conflict."), {*all.begin()}};
+        return {kHaveDeleted, {*all.begin()}};
     return each.next.size() < 2 ? each : Text();
 }
 
@@ -125,6 +125,11 @@ Steps withRepairsAsOne(const Steps& steps, const Cluster& names) {
         return step.kind == StoryKind::caughtUp || step.kind == StoryKind::stepsDown || step.kind == StoryKind::lost;
     };
     const auto continues = [&](StepRun run, const StoryStep& next) {
+        // A read that has waited at a leader ends as that steps down, and must not split the repair in two.
+        if (run.size() > 1 && next.event == run.back().event &&
+            (run.back().kind == StoryKind::stepsDown ? next.kind == StoryKind::read
+                                                     : run.back().kind == StoryKind::read && isRepair(next)))
+            return true;
         // The refusal of an old leader's message is only how it hears of the new term.
         const bool isPart =
             isRepair(run.back()) || (run.back().text.source == kOldLeaderRefused && next.kind == StoryKind::stepsDown);

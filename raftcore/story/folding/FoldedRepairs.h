@@ -8,6 +8,8 @@
 
 namespace raft::story {
 
+inline constexpr const char* kHaveDeleted = QT_TRANSLATE_NOOP("text", "They have deleted %1 because of a conflict.");
+
 /// Old leaders that step down, servers that catch up and commands that are lost by that share a step, if they follow
 /// each other closely.
 Steps withRepairsAsOne(const Steps& steps, const Cluster& names);

@@ -6,6 +6,7 @@
 #include "raftcore/story/Retries.h"
 #include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/FoldedChanges.h"
+#include "raftcore/story/folding/FoldedRepairs.h"
 #include "raftcore/story/folding/StepRuns.h"
 #include "raftcore/story/folding/StepTexts.h"
 
@@ -80,6 +81,9 @@ static int importanceOf(const StoryStep& step) {
         return importanceOf(Kind::read);
     if (step.kind == Kind::caughtUp && says(step.text, kLearnerDoesNotCount))
         return importanceOf(Kind::stuck);
+    // Otherwise an entry would vanish between two pictures.
+    if (step.kind == Kind::caughtUp && (says(step.text, kHasDeleted) || says(step.text, kHaveDeleted)))
+        return importanceOf(Kind::read);
     // A commit with more to say ends what an earlier step has left open.
     if (step.kind == Kind::committed && !step.text.next.empty())
         return importanceOf(Kind::stuck);

@@ -299,9 +299,10 @@ Text shortestTextOf(const StoryStep& step) {
         addSentences(text, kIsRetry);
         return text;
     }
-    // A stale read, and not the name of the guarantee that it breaks, is what its author wants to show.
+    // That a read is stale, and why, matters more than the name of the guarantee that it breaks.
     if (step.kind == Kind::violation) {
-        text.next.assign(step.text.next.begin(), step.text.next.begin() + (step.text.next.empty() ? 0 : 1));
+        text.next = step.text.next;
+        text.next.resize(std::min<std::size_t>(text.next.size(), 2));
         return text;
     }
     if (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration)
@@ -356,10 +357,11 @@ Text shortestTextOf(const StoryStep& step) {
 
 /// What is said in run after run, and what the picture shows anyway.
 static bool isCommonAside(const Text& aside) {
-    static constexpr std::array kCommon{
-        kCannotCommit,        kHasMissed, kHasMissedElection, kNobodyLeads,         kOnlyAppends, kCopiesOnlyTo,
-        kCopiesSeveralOnlyTo, kLacks,     kNotHeld,           kReachesOnly,         kRaisesTerm,  kStillOpen,
-        kCanStillElect,       kSameLogs,  kAsksForVotes,      kNeedsBothMajorities, kHasDeleted,  kOnlyAppendsSeveral};
+    static constexpr std::array kCommon{kCannotCommit,  kHasMissed,          kHasMissedElection,   kNobodyLeads,
+                                        kOnlyAppends,   kCopiesOnlyTo,       kCopiesSeveralOnlyTo, kLacks,
+                                        kNotHeld,       kReachesOnly,        kRaisesTerm,          kStillOpen,
+                                        kCanStillElect, kSameLogs,           kAsksForVotes,        kNeedsBothMajorities,
+                                        kHasDeleted,    kOnlyAppendsSeveral, kWasRefused,          kRefusedAlike};
     return tellsMajorityKept(aside) || tellsMajorityBack(aside) || namesOldLeaders(aside) || tellsWhatIsKept(aside) ||
            std::any_of(kCommon.begin(), kCommon.end(), [&aside](const char* each) { return aside.source == each; });
 }

@@ -103,7 +103,9 @@ TEST_F(CombinedScenes, AVideoThatIsShortOfTimeKeepsAStaleRead) {
             write(1007, "cas seat free bob") + R"(, {"at": 1140, "do": "healAll"})",
         133);
     expectEverywhere("A client reads seat=free from S2. That is out of date");
+    expectEverywhere("This is a local read");
     expectEverywhere("so seat is now “ann”");
+    EXPECT_TRUE(has(texts(), "Before that, S2 has lost term 4, because it lacks"));
 }
 
 TEST_F(CombinedScenes, AConfigurationOnItsWayCanStillElectALeader) {
@@ -113,7 +115,7 @@ TEST_F(CombinedScenes, AConfigurationOnItsWayCanStillElectALeader) {
             write(1149, "job=8"),
         169, 4, R"({"jointConsensus": true})");
     EXPECT_FALSE(has(texts(), "nobody can be elected"));
-    expectEverywhere("That is a majority of the new voters, who count even before the change is committed.");
+    expectEverywhere("A majority of the new voters is enough, even before the change is committed.");
     EXPECT_TRUE(has(textsOfGif(), "appends the new one"));
 }
 
@@ -162,6 +164,37 @@ TEST_F(CombinedScenes, AKeyThatWasSetAgainIsNotSaidToStayDeleted) {
         110, 3, R"({"snapshots": {"everyEntries": 0, "chunkBytes": 1000}})");
     EXPECT_TRUE(has(texts(), "installs the snapshot"));
     EXPECT_FALSE(has(texts(), "deleted"));
+}
+
+TEST_F(CombinedScenes, AReadThatEndsUnansweredDoesNotSplitARepair) {
+    act(write(583, "grade=B") + R"(, {"at": 754.355, "do": "partition", "groups": [[3, 4]]}, )" +
+            write(990, "grade=A") +
+            R"(, {"at": 1275.771, "do": "read", "key": "grade", "server": 3, "mode": "log"},
+                 {"at": 1516.697, "do": "healAll"})",
+        380, 5);
+    const std::string repair = stepWith("gets no value").text;
+    EXPECT_TRUE(repair.contains("S3 and S4 have caught up.")) << repair;
+    EXPECT_EQ(repair.find("deleted"), repair.rfind("deleted")) << repair;
+}
+
+TEST_F(CombinedScenes, AWinnerSaysWhatARemovalHasGained) {
+    actRemovalAndPause();
+    EXPECT_TRUE(stepWith("wins term 3").text.contains("Without the change of members, 2 of 4 would be too few."));
+}
+
+TEST_F(CombinedScenes, ASwapThatFailsNeedsNoPanelForItsValues) {
+    act(write(342, "lock=free") + R"(, {"at": 523.319, "do": "partition", "groups": [[3, 4]]},
+            {"do": "submit", "server": 3, "command": "cas lock free alice"}, )" +
+            write(1080, "cas lock free bob") + R"(, {"at": 1299.8, "do": "healAll"}, )" +
+            write(1673, "cas lock free alice"),
+        432, 5);
+    EXPECT_TRUE(texts(StepsFor::figure).back().contains("fails and changes nothing"));
+    expectEverywhere("because of a conflict");
+}
+
+TEST_F(CombinedScenes, TheKeyOfASlideNamesANarrowSnapshot) {
+    actReplacementFromSnapshot();
+    EXPECT_TRUE(std::ranges::contains(wordsOfSlides(), "snapshot"));
 }
 
 } // namespace raftarium

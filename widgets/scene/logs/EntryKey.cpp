@@ -12,6 +12,7 @@ namespace {
 struct EntryKeyItem {
     std::string name;
     std::optional<EntryFact> sample{};
+    bool isSnapshot = false;
 };
 
 /// A key has one sample for entries that are known to be committed, whether they are applied or not.
@@ -43,6 +44,10 @@ std::vector<EntryKeyItem> entryKeyItems(raft::Term term, const StageFacts& facts
                                   [&facts](const EntryKeyItem& each) { return hasEntryLike(*each.sample, facts); });
     for (const auto& [sign, name] : signsIn(facts))
         items.insert(items.begin(), {words.say(name), EntryFact{.sign = sign}});
+    // A narrow snapshot has no room for its name, and looks much like an entry.
+    if (std::ranges::any_of(facts.servers, [](const ServerFact& each) { return each.snapshotIndex > 0; }))
+        items.insert(items.begin(),
+                     {words.say(QT_TRANSLATE_NOOP("text", "snapshot")), EntryFact{1, term, EntryState::applied}, true});
     const auto hasChange = [](const raft::ServerState* each) {
         return each->persistent.log.has(each->configurationIndex);
     };
@@ -94,7 +99,9 @@ void drawEntryKey(Sketch& sketch, const Rect& line, const StageFacts& facts, con
     });
     sketch.show({});
     for (const EntryKeyItem& item : items) {
-        if (item.sample)
+        if (item.isSnapshot)
+            drawSnapshot(sketch, around(at + Point{font.size / 2, 0}, font.size, font.size), *item.sample, {}, words);
+        else if (item.sample)
             drawKeySample(sketch, at + Point{font.size / 2, 0}, font.size, *item.sample);
         sketch.centeredText(at + Point{indentOf(item), 0}, item.name, font, sketch.theme().soft, Anchor::left);
         at.x += widthOf(item);
