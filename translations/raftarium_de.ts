@@ -32908,8 +32908,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Wiederholung bleibt committet.</translation>
     </message>
     <message>
-        <source>The retry takes the place of the first try, which was never committed.</source>
-        <translation>Die Wiederholung tritt an die Stelle des ersten Versuchs, der nie committet wurde.</translation>
+        <source>The retry has the index of the first try, so that one is never committed.</source>
+        <translation>Die Wiederholung hat den Index des ersten Versuchs, also wird dieser nie committet.</translation>
     </message>
     <message>
         <source>%1 leads term %2, and %3 is deleted.</source>

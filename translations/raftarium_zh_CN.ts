@@ -32876,8 +32876,8 @@ Click to go to the event that wrote it.</source>
         <translation>重试的命令仍保持已提交。</translation>
     </message>
     <message>
-        <source>The retry takes the place of the first try, which was never committed.</source>
-        <translation>重试取代了第一次尝试，后者从未被提交。</translation>
+        <source>The retry has the index of the first try, so that one is never committed.</source>
+        <translation>重试占用了第一次尝试的索引，所以第一次尝试永远不会被提交。</translation>
     </message>
     <message>
         <source>%1 leads term %2, and %3 is deleted.</source>

@@ -149,9 +149,7 @@ private:
         };
         if (std::none_of(cluster_.inFlight().begin(), cluster_.inFlight().end(), hasWaited))
             return true;
-        addSentences(step.text, {leads(*cluster_.findHost(id))
-                                     ? QT_TRANSLATE_NOOP("text", "%1 still believes that it leads term %2.")
-                                     : kLaterTermWaits,
+        addSentences(step.text, {leads(*cluster_.findHost(id)) ? kBelievesItLeads : kLaterTermWaits,
                                  {nameOf(id), number(cluster_.server(id).persistent.currentTerm)}});
         return true;
     }

@@ -22,6 +22,7 @@ inline constexpr const char* kKeptOnDisk =
 inline constexpr const char* kOthersCanElectNow = QT_TRANSLATE_NOOP("text", "Only now can the others elect a leader.");
 inline constexpr const char* kOthersCannotElect =
     QT_TRANSLATE_NOOP("text", "The others are too few to elect a leader.");
+inline constexpr const char* kBelievesItLeads = QT_TRANSLATE_NOOP("text", "%1 still believes that it leads term %2.");
 inline constexpr const char* kTooFewBeforeChange =
     QT_TRANSLATE_NOOP("text", "Without the change of members, %1 of %2 would be too few.");
 inline constexpr const char* kTimerBeginsAgain =

@@ -110,8 +110,10 @@ static Text leftOutOfSnapshotText(const Telling& telling) {
 
 /// A deletion leaves no trace in a snapshot. Empty unless the event's server has one without a key that was deleted.
 static Text deletionInSnapshotText(const Telling& telling) {
-    const std::string key = deletedKey(telling.cluster.committed(), telling.state().persistent.log.baseIndex());
-    if (key.empty() || !telling.isSound || !telling.cluster.clients().empty())
+    const Log& log = telling.state().persistent.log;
+    const std::string key = deletedKey(telling.cluster.committed(), log.baseIndex());
+    // An entry after the snapshot could set it again.
+    if (key.empty() || log.lastIndex() > log.baseIndex() || !telling.isSound || !telling.cluster.clients().empty())
         return {};
     return {QT_TRANSLATE_NOOP("text", "The snapshot has no %1, so that key stays deleted."), {key}};
 }

@@ -344,13 +344,15 @@ static Text stillCutOffText(const Telling& telling, Prospect now) {
         !cluster.network().isCut(cluster.leader(), telling.host->id()))
         return {};
     const auto waits = [&](const InFlight& each) {
-        return each.arrived && each.message->to == telling.host->id() && each.message->from == cluster.leader() &&
+        return each.arrived && each.message->to == telling.host->id() &&
+               cluster.network().isCut(each.message->from, each.message->to) && each.message->provesTerm() &&
                each.message->term > telling.state().persistent.currentTerm;
     };
     if (std::ranges::any_of(cluster.inFlight(), waits))
         return {kQueueOutlastsCut, {telling.name()}};
-    return {leads(*telling.host) ? QT_TRANSLATE_NOOP("text", "%1 is cut off, and so still believes that it leads.")
-                                 : kIsStillCutOff,
+    const bool leadsOn = leads(*telling.host) &&
+                         furthestAhead(cluster, telling.host->id(), MessageKind::appendEntries) == telling.host->id();
+    return {leadsOn ? QT_TRANSLATE_NOOP("text", "%1 is cut off, and so still believes that it leads.") : kIsStillCutOff,
             {telling.name()}};
 }
 

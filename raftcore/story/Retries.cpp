@@ -25,7 +25,26 @@ bool isRetry(const Cluster& cluster, const Command& command) {
     return false;
 }
 
-void nameRetries(std::vector<StoryStep>& steps) {
+/// Follows the writes whose last try has failed. One step can tell both a commit and a loss, so the log decides.
+static void noteTries(const StoryStep& step, const Log& committed, std::set<std::string>& failed) {
+    const bool tellsTrouble =
+        step.kind == StoryKind::stuck || step.kind == StoryKind::lost || says(step.text, kHasNoAnswer);
+    const auto succeeds = [&committed](const IndexedEntry& each) {
+        return each.index > 0 &&
+               (each.index <= committed.baseIndex() || holdsEntry(committed, each.index, each.entry.term));
+    };
+    for (const IndexedEntry& each : step.commands) {
+        const Command* command = each.entry.command();
+        if (command && command->kind != CommandKind::get && (each.index == 0 || tellsTrouble))
+            failed.insert(command->text());
+    }
+    for (const IndexedEntry& each : step.commands) {
+        if (each.entry.command() && succeeds(each))
+            failed.erase(each.entry.command()->text());
+    }
+}
+
+void nameRetries(std::vector<StoryStep>& steps, const Log& committed) {
     std::set<std::string> failed;
     std::optional<Index> replaced;
     for (StoryStep& step : steps) {
@@ -46,16 +65,7 @@ void nameRetries(std::vector<StoryStep>& steps) {
         };
         if (isSent && !isTold && std::ranges::any_of(step.commands, isRetried))
             step.text.source = step.text.source == kSent ? kRetried : kRetryCommitted;
-        for (const IndexedEntry& each : step.commands) {
-            const Command* command = each.entry.command();
-            if (!command || command->kind == CommandKind::get)
-                continue;
-            if (step.kind == StoryKind::committed)
-                failed.erase(command->text());
-            else if (each.index == 0 || step.kind == StoryKind::stuck || step.kind == StoryKind::lost ||
-                     says(step.text, kHasNoAnswer))
-                failed.insert(command->text());
-        }
+        noteTries(step, committed, failed);
     }
 }
 

@@ -15,13 +15,13 @@ inline constexpr const char* kRetried = QT_TRANSLATE_NOOP("text", "The client re
 inline constexpr const char* kRetryCommitted =
     QT_TRANSLATE_NOOP("text", "The client retries %2 at %1, and it is committed.");
 inline constexpr const char* kRetryReplaces =
-    QT_TRANSLATE_NOOP("text", "The retry takes the place of the first try, which was never committed.");
+    QT_TRANSLATE_NOOP("text", "The retry has the index of the first try, so that one is never committed.");
 
 /// Whether a text begins by saying that a client sends commands, for the first time or again.
 inline bool tellsSending(const Text& text) { return text.source == kSent || text.source == kRetried; }
 /// Rewords the folded steps that send a write whose last try was refused, stuck or lost, and those that delete that
 /// try.
-void nameRetries(std::vector<StoryStep>& steps);
+void nameRetries(std::vector<StoryStep>& steps, const Log& committed);
 
 /// Whether this command was given by hand before, to a server that has not answered and no longer leads.
 bool isRetry(const Cluster& cluster, const Command& command);

@@ -421,7 +421,9 @@ raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProg
         if (const raft::Text lasted = raft::whatHasLasted(story, end);
             !lasted.empty() && raft::brokenIn(timeline, branch.id, to).empty())
             raft::addSentences(story.back().text, lasted);
-        if (use != StepsFor::slides)
+        // The picture of a catch-up can still show the old value.
+        if (use != StepsFor::slides &&
+            !(source.isAboutValues() && needsStandingForValues(story, use, timeline.history(branch.id))))
             endOnValue(story, timeline.history(branch.id));
         addStory(source, branch.id, std::move(story), use, steps);
         if (steps.empty() && branch.id == shown)

@@ -511,7 +511,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withArrivalsInCommits(steps, isPinned);
     tellWritesDuringChange(steps);
     if (end.clients().empty())
-        nameRetries(steps);
+        nameRetries(steps, end.committed());
     return withTimeoutsAsOne(steps, end);
 }
 

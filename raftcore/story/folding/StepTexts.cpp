@@ -261,7 +261,6 @@ static bool needsItsAsides(const StoryStep& step) {
            says(step.text, kHeartbeatsGoOn) || says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) ||
            says(step.text, kTermIsTaken) || says(step.text, kWinsTooLate) || says(step.text, kWinsByOpenChange) ||
            says(step.text, kWasQueued) || says(step.text, kSwapFindsNothing) || says(step.text, kSwapFindsOther) ||
-
            std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal);
 }
 
@@ -272,11 +271,12 @@ static Text shortActionOf(const StoryStep& step) {
         if (tellsUncounted(each) || (isMajorityThePoint(step.text) && tellsMajorityKept(each)) ||
             each.source == kTooFewBeforeChange || each.source == kOthersCanElectNow || each.source == kBackInTime ||
             each.source == kBackTooLate || each.source == kIsStillCutOff || each.source == kQueueOutlastsCut ||
-            each.source == kFirstLearner || each.source == kFirstLearners || each.source == kBeginsJointInShort ||
-            each.source == kHasNoAnswer || each.source == kHeldUnknown || each.source == kCatchesUpFirst ||
-            each.source == kKeepsHigherTerm || each.source == kOneRejoins || each.source == kSeveralRejoin ||
-            each.source == kIsOnlyLearner || each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware ||
-            each.source == kChangeIsOpen || each.source == kVoteComesTooLate || each.source == kVotesComeTooLate)
+            (each.source == kBelievesItLeads && says(step.text, kQueueOutlastsCut)) || each.source == kFirstLearner ||
+            each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer ||
+            each.source == kHeldUnknown || each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm ||
+            each.source == kOneRejoins || each.source == kSeveralRejoin || each.source == kIsOnlyLearner ||
+            each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware || each.source == kChangeIsOpen ||
+            each.source == kVoteComesTooLate || each.source == kVotesComeTooLate)
             addSentences(text, each);
     }
     return text;

@@ -124,6 +124,7 @@ TEST_F(CombinedScenes, MessagesThatWaitedDoNotSeemToCrossACut) {
             R"(, {"at": 1000, "do": "partition", "groups": [[3]]}, {"at": 1100, "do": "resume", "server": 3})",
         140);
     expectEverywhere("messages from before the cut wait in its queue");
+    expectEverywhere("still believes that it leads term 1.");
     expectEverywhere("The news was in its queue, from before the cut.");
     const scene::VideoScript video = gif();
     std::size_t waiting = 0;
@@ -131,9 +132,11 @@ TEST_F(CombinedScenes, MessagesThatWaitedDoNotSeemToCrossACut) {
         const raft::Cluster then = history().stateAfter(video.frames[frame].events);
         if (then.findHost(3)->paused || !then.network().hasCuts())
             continue;
-        for (const scene::MessageFact& each : factsOf(video, frame).messages) {
+        const scene::StageFacts facts = factsOf(video, frame);
+        for (const scene::MessageFact& each : facts.messages) {
             if (const raft::InFlight* flight = then.findMessage(each.id); flight && flight->arrived) {
                 EXPECT_GT(each.queued, 0U) << frame;
+                EXPECT_FALSE(std::ranges::contains(facts.messages, each.from, &scene::MessageFact::to)) << frame;
                 ++waiting;
             }
         }
@@ -195,6 +198,16 @@ TEST_F(CombinedScenes, ASwapThatFailsNeedsNoPanelForItsValues) {
 TEST_F(CombinedScenes, TheKeyOfASlideNamesANarrowSnapshot) {
     actReplacementFromSnapshot();
     EXPECT_TRUE(std::ranges::contains(wordsOfSlides(), "snapshot"));
+}
+
+TEST_F(CombinedScenes, AFigureNamesNoValueBesideAServerWithTheOldOne) {
+    act(write(300, "owner=al") + R"(, {"at": 450, "do": "pause", "server": 3}, )" + write(1000, "cas owner al bob") +
+            R"(, {"at": 1200, "do": "resume", "server": 3}, {"do": "read", "server": 3, "key": "owner", "mode": "log"})",
+        190);
+    const ExportedStep last = steps(StepsFor::figure).back();
+    ASSERT_TRUE(last.text.contains("owner is “bob”")) << last.text;
+    const raft::Cluster then = history().stateAfter(last.moment.events);
+    EXPECT_EQ(then.server(3).lastApplied, then.committed().lastIndex());
 }
 
 } // namespace raftarium

@@ -145,7 +145,7 @@ TEST_F(LongerScenes, EntriesWithOneCommandAreToldApartByTheirTerms) {
            {"at": 640, "do": "restart", "server": 2}, {"do": "restart", "server": 1}, {"do": "timeout", "server": 2}, )" +
             write(800, "job=7") + R"(, {"at": 1100, "do": "restart", "server": 3})",
         110);
-    for (const char* words : {"takes the place of the first try", "and lacks job=7 of term 2.",
+    for (const char* words : {"has the index of the first try", "and lacks job=7 of term 2.",
                               "It has deleted job=7 of term 1 because of a conflict."})
         EXPECT_TRUE(has(texts(), words)) << raft::listOf(texts(), "\n");
     EXPECT_TRUE(has(wordsOfFigure(), "was 1"));

@@ -50,10 +50,19 @@ TEST_F(RetryScenes, ARetryThatReplacesItsFirstTryIsNoLoss) {
     act(R"({"at": 300, "do": "partition", "groups": [[3]]}, )" + writeTo(3, 320, "x=1") + ", " + write(900, "x=1") +
             R"(, {"at": 1100, "do": "healAll"})",
         170);
-    expectEverywhere("The retry takes the place of the first try");
+    expectEverywhere("The retry has the index of the first try");
     expectEverywhere("The retry stays committed.");
     EXPECT_FALSE(has(texts(), "is lost:"));
     EXPECT_FALSE(has(wordsOfSlides(), "no answer, and lost"));
+}
+
+TEST_F(RetryScenes, AWriteThatHasReplacedALostOneIsNotRetried) {
+    act(R"({"at": 300, "do": "partition", "groups": [[3]]}, )" + writeTo(3, 320, "x=1") + ", " + write(900, "x=2") +
+            R"(, {"at": 1000, "do": "healAll"}, )" + write(1200, "x=3") +
+            R"(, {"at": 1300, "do": "stop", "server": 3}, )" + write(1400, "x=2"),
+        200);
+    EXPECT_TRUE(has(texts(), "x=1 is lost"));
+    EXPECT_TRUE(texts().back().starts_with("A client sends x=2")) << raft::listOf(texts(), "\n");
 }
 
 } // namespace raftarium

@@ -176,6 +176,15 @@ void SheetMaker::scrollRows(Size size) {
     state_.logsMoved = {-kSmallestHit * std::min(back, static_cast<double>(layout(size).rows->logs.beyond) + 1), 0};
 }
 
+/// Opposite messages share a line. The cross of one that is lost at a cut would seem to stop one that is past it.
+static bool crossesOutWaiting(const raft::InFlight& flight, const raft::Cluster& cluster) {
+    return flight.fate == raft::LossReason::cut &&
+           std::ranges::any_of(cluster.inFlight(), [&flight](const raft::InFlight& each) {
+               return each.arrived && each.message->to == flight.message->from &&
+                      each.message->from == flight.message->to;
+           });
+}
+
 /// Removes what this sheet does not show, or what would seem to contradict its text.
 void SheetMaker::leaveOut(Frame& frame) const {
     const raft::EventIndex events = timeline_.moment().events;
@@ -227,7 +236,7 @@ void SheetMaker::leaveOut(Frame& frame) const {
         const raft::Message& message = *flight.message;
         const bool isSpare = waits && (message.isBeat() || !piles.emplace(message.from, message.to).second);
         const bool isAwaited = !state_.hidesMessages && std::ranges::contains(frame.delayed, flight.id);
-        if ((isHidden(flight) && !isAwaited) || isSpare)
+        if ((isHidden(flight) && !isAwaited) || isSpare || crossesOutWaiting(flight, frame.cluster))
             frame.unseen.push_back(flight.id);
     };
     for (const raft::InFlight& flight : frame.cluster.inFlight())

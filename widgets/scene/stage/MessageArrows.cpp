@@ -275,6 +275,9 @@ Point nearerToLoss(const DrawnMessage& drawn, const StageFacts& facts, const Sta
 }
 
 bool isWayBroken(const MessageFact& message, const StageFacts& facts) {
+    // It has arrived before the cut.
+    if (message.queued > 0)
+        return false;
     return facts.sideOf(message.from) != facts.sideOf(message.to) ||
            std::any_of(facts.links.begin(), facts.links.end(), [&message](const LinkFact& each) {
                return linkId(each.low, each.high) == linkId(message.from, message.to) &&
