@@ -282,6 +282,13 @@ static Text shortActionOf(const StoryStep& step) {
     return text;
 }
 
+/// That a read is stale, and why, matters more than the name of the guarantee that it breaks.
+static Text shortViolationOf(const StoryStep& step) {
+    Text text = step.text;
+    text.next.resize(std::min<std::size_t>(text.next.size(), 2));
+    return text;
+}
+
 Text shortestTextOf(const StoryStep& step) {
     if (step.text.source == kTimesOutAndDeposes)
         return shortestTextOf(forVideo(step));
@@ -299,12 +306,8 @@ Text shortestTextOf(const StoryStep& step) {
         addSentences(text, kIsRetry);
         return text;
     }
-    // That a read is stale, and why, matters more than the name of the guarantee that it breaks.
-    if (step.kind == Kind::violation) {
-        text.next = step.text.next;
-        text.next.resize(std::min<std::size_t>(text.next.size(), 2));
-        return text;
-    }
+    if (step.kind == Kind::violation)
+        return shortViolationOf(step);
     if (says(step.text, kNeedsOwnEntry) && step.kind == Kind::configuration)
         return QT_TRANSLATE_NOOP("text", "The change is from an earlier term, so its commit waits for a new entry.");
     if (needsItsAsides(step))
