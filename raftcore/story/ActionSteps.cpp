@@ -115,11 +115,12 @@ private:
         sayOf(id, sentence);
         StoryStep& step = telling_.steps.back();
         step.commands = missedBy(cluster_, *cluster_.findHost(id));
-        // Whoever lacks a committed command also lacks those that wait behind it.
-        if (!step.commands.empty() && telling_.isSound)
+        // Whoever lacks a committed command also lacks those that wait behind it. Those of a leader behind a cut
+        // will never be its own.
+        const ServerId leader = knownLeader(cluster_);
+        if (!step.commands.empty() && telling_.isSound && leader != 0 && !cluster_.network().isCut(leader, id))
             step.commands.append_range(openAtLeader(cluster_));
         // A paused server has other words for a later term.
-        const ServerId leader = knownLeader(cluster_);
         const bool missedElection =
             action_.is<action::Restart>() && leader != 0 &&
             cluster_.server(leader).persistent.currentTerm > cluster_.server(id).persistent.currentTerm;

@@ -3,8 +3,6 @@
 
 #include "raftcore/story/LogValues.h"
 
-#include <set>
-
 namespace raft::story {
 
 /// How many requests or entries back a first try is looked for.
@@ -42,6 +40,19 @@ static void noteTries(const StoryStep& step, const Log& committed, std::set<std:
         if (each.entry.command() && succeeds(each))
             failed.erase(each.entry.command()->text());
     }
+}
+
+std::set<EventIndex> retriesIn(const std::vector<StoryStep>& steps, const Cluster& end) {
+    std::set<std::string> failed;
+    std::set<EventIndex> retries;
+    if (!end.clients().empty())
+        return retries;
+    for (const StoryStep& step : steps) {
+        if (step.text.source == kSent && failed.contains(step.commands.front().entry.command()->text()))
+            retries.insert(step.event);
+        noteTries(step, end.committed(), failed);
+    }
+    return retries;
 }
 
 void nameRetries(std::vector<StoryStep>& steps, const Log& committed) {

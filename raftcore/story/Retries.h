@@ -3,6 +3,8 @@
 
 #include "raftcore/story/Telling.h"
 
+#include <set>
+
 // A client that was refused, or has had no answer, sends its command again. Without a session, both tries are executed
 // (§8).
 
@@ -22,6 +24,8 @@ inline bool tellsSending(const Text& text) { return text.source == kSent || text
 /// Rewords the folded steps that send a write whose last try was refused, stuck or lost, and those that delete that
 /// try.
 void nameRetries(std::vector<StoryStep>& steps, const Log& committed);
+/// The events in which such writes arrive. Empty under a load, whose clients send the same command many times.
+std::set<EventIndex> retriesIn(const std::vector<StoryStep>& steps, const Cluster& end);
 
 /// Whether this command was given by hand before, to a server that has not answered and no longer leads.
 bool isRetry(const Cluster& cluster, const Command& command);

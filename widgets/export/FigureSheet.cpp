@@ -306,10 +306,33 @@ static double drawNote(scene::Sketch& sketch, const raft::Text& note, const scen
            kFont.size / 2;
 }
 
-/// What the panel that was drawn last has to say about the clients, whose state was `before` in the one before it.
-static raft::ClientFacts clientNews(ExportSource& source, const scene::Sheet& panel, const raft::ClientFacts& before,
-                                    const raft::ClientFacts& now, const std::string& text, bool isLast) {
+static std::vector<raft::ClientFacts> clientFactsAt(ExportSource& source, const ExportedSteps& steps) {
+    std::vector<raft::ClientFacts> facts;
+    for (const ExportedStep& each : steps) {
+        source.go(each.moment);
+        facts.push_back(source.clientFacts().value_or(raft::ClientFacts()));
+    }
+    return facts;
+}
+
+static bool waitsIn(const raft::ClientFacts& facts, const raft::Request& request) {
+    return std::ranges::any_of(facts.requests, [&request](const raft::SeenRequest& each) {
+        return each.request.id == request.id && each.request.status == raft::RequestStatus::waiting;
+    });
+}
+
+/// What the panel that was drawn last has to say about the clients. It has this position among `all`.
+static raft::ClientFacts clientNews(ExportSource& source, const scene::Sheet& panel,
+                                    const std::vector<raft::ClientFacts>& all, std::size_t position,
+                                    const std::string& text) {
+    const raft::ClientFacts before = position > 0 ? all[position - 1] : raft::ClientFacts();
+    const raft::ClientFacts& now = all[position];
+    const bool isLast = position + 1 == all.size();
     raft::ClientFacts news = scene::newsSince(before, now);
+    // A wait is noted where it begins, and where it is longest.
+    std::erase_if(news.requests, [&](const raft::SeenRequest& each) {
+        return !isLast && waitsIn(before, each.request) && waitsIn(all[position + 1], each.request);
+    });
     // The answer to a write that nobody has heard of would be taken for that of the request in the text.
     std::erase_if(news.requests, [&](const raft::SeenRequest& each) {
         const raft::Request& request = each.request;
@@ -355,7 +378,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     scene::LegendMarks marks;
     std::vector<scene::HitShape> places;
     FigureNotes notesBelow;
-    raft::ClientFacts clients;
+    const std::vector<raft::ClientFacts> clients = clientFactsAt(source, *moments);
     scene::Point corner;
     double bottom = 0;
     double height = 0;
@@ -375,10 +398,8 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
         const auto lines = scene::wrapped(pictureMeasure(), text, font, look.size.width - 2 * kPanelGap, text.size());
         double y = sketch.lines({corner.x + kPanelGap, corner.y + height}, lines, font, look.theme.ink, 1.3 * font.size,
                                 font.size);
-        const raft::ClientFacts now = source.clientFacts().value_or(raft::ClientFacts());
         // An author's words for a step need not name its command.
-        const raft::ClientFacts news = clientNews(source, panel, std::exchange(clients, now), now,
-                                                  each.text + each.parts.original, i + 1 == moments->size());
+        const raft::ClientFacts news = clientNews(source, panel, clients, i, each.text + each.parts.original);
         if (const auto notes = scene::clientNotes(news, source.timeline().present(), kMostNotes, pictureWords());
             !notes.empty())
             y = scene::drawClientList(sketch, notes,

@@ -22,6 +22,25 @@ bool isAboutElections(const Steps& steps) {
            std::count_if(steps.begin(), steps.end(), isLeader) <= kMostLeaders;
 }
 
+namespace {
+
+/// A candidate that is refused for its log.
+struct Refused {
+    std::string candidate;
+    std::string lacked;
+    std::string term;
+};
+
+} // namespace
+
+/// Nothing for other steps, and for a refusal in a pre-vote, which has no term.
+static std::optional<Refused> refusedIn(const StoryStep& step) {
+    const auto lack = std::ranges::find(step.text.next, std::string_view(kLacks), &Text::source);
+    if (!isRefusedForItsLog(step) || lack == step.text.next.end() || lack->arguments.size() < 3)
+        return std::nullopt;
+    return Refused{lack->arguments[0], lack->arguments[1], lack->arguments[2]};
+}
+
 /// Lets a victory, a refusal or a leader's stepping down say why there was an election, if the candidate's own timeout
 /// has begun it.
 static void addTimeout(StoryStep& outcome, const StoryStep& attempt, const StoryStep& before) {
@@ -84,12 +103,11 @@ static std::size_t firstTellingRead(const Steps& steps) {
 
 /// Without a word about a refusal that has no step, the winner's term and the candidate's defeat would have no reason.
 static void addRefusal(Steps& later, const StoryStep& refusal) {
-    const auto lack = std::ranges::find(refusal.text.next, std::string_view(kLacks), &Text::source);
+    const std::optional<Refused> refused = refusedIn(refusal);
     const auto victory = std::ranges::find_last(later, StoryKind::leader, &StoryStep::kind).begin();
-    if (lack != refusal.text.next.end() && lack->arguments.size() > 2 && victory != later.end() &&
-        isVictory(victory->text) && !says(victory->text, kWasRefused) &&
-        std::stoull(lack->arguments[2]) < std::stoull(victory->text.arguments[1]))
-        addSentences(victory->text, {kWasRefused, lack->arguments});
+    if (refused && victory != later.end() && isVictory(victory->text) && !says(victory->text, kWasRefused) &&
+        std::stoull(refused->term) < std::stoull(victory->text.arguments[1]))
+        addSentences(victory->text, {kWasRefused, {refused->candidate, refused->lacked, refused->term}});
 }
 
 Steps withoutAttempts(const Steps& steps) {
@@ -202,12 +220,8 @@ Steps withoutLateRefusals(const Steps& steps, const IsPinned& isPinned) {
     ServerSet refused;
     std::string wonTerm;
     for (const StoryStep& step : steps) {
-        // The sentence about what it lacks ends with the candidate's term.
-        const auto isOfWonTerm = [&wonTerm](const Text& each) {
-            return each.source == kLacks && each.arguments.size() > 2 && each.arguments.back() == wonTerm;
-        };
-        const bool isRepeated = isRefusedForItsLog(step) && refused.contains(step.servers.front());
-        if (!isRepeated || isPinned(step.event) || std::ranges::none_of(step.text.next, isOfWonTerm))
+        const std::optional<Refused> now = refusedIn(step);
+        if (!now || now->term != wonTerm || !refused.contains(step.servers.front()) || isPinned(step.event))
             result.push_back(step);
         if (isRefusedForItsLog(step))
             refused.insert(step.servers.front());
@@ -218,15 +232,11 @@ Steps withoutLateRefusals(const Steps& steps, const IsPinned& isPinned) {
 }
 
 Steps withRefusalsAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
-    // The sentence about what it lacks ends with the candidate's term.
-    const auto termOf = [](const StoryStep& step) {
-        const auto lack = std::ranges::find(step.text.next, std::string_view(kLacks), &Text::source);
-        return isRefusedForItsLog(step) && lack != step.text.next.end() ? lack->arguments.back() : std::string();
-    };
-    const auto continues = [&](StepRun run, const StoryStep& next) {
-        const StoryStep& first = run.front();
-        return run.size() == 1 && !termOf(next).empty() && termOf(next) == termOf(first) &&
-               next.commands == first.commands && !isPinned(next.event);
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
+        const std::optional<Refused> first = refusedIn(run.front());
+        const std::optional<Refused> second = refusedIn(next);
+        return run.size() == 1 && first && second && first->term == second->term &&
+               next.commands == run.front().commands && !isPinned(next.event);
     };
     return mergedRuns(steps, continues, [&names](StepRun run) {
         StoryStep both = run.front();
@@ -234,6 +244,28 @@ Steps withRefusalsAsOne(const Steps& steps, const Cluster& names, const IsPinned
         addSentences(both.text, {kRefusedAlike, {names.nameOf(run.back().servers.front())}});
         return both;
     });
+}
+
+void joinLateEndsOfHandovers(Steps& steps, const IsPinned& isPinned) {
+    constexpr Time kSoon = 30'000;
+    const auto isHandover = [](const StoryStep& order, const StoryStep& outcome) {
+        return order.text.source == kTakesOver && isVictory(outcome.text) &&
+               order.servers.front() == outcome.servers.front();
+    };
+    for (auto order = steps.begin(); (order = std::adjacent_find(order, steps.end(), isHandover)) != steps.end();
+         ++order) {
+        const auto victory = std::next(order);
+        const auto end = std::find_if(std::next(victory), steps.end(),
+                                      [](const StoryStep& each) { return each.text.source != kOldLeaderRefused; });
+        if (end == steps.end() || end->kind != StoryKind::stepsDown || end->time - victory->time > kSoon ||
+            std::any_of(victory, end, [&isPinned](const StoryStep& each) { return isPinned(each.event); }) ||
+            std::erase_if(victory->text.next, [](const Text& each) { return each.source == kStillActsAsLeader; }) == 0)
+            continue;
+        addSentences(victory->text, {QT_TRANSLATE_NOOP("text", "%1 hears of that term a moment later, and steps down."),
+                                     {end->text.arguments.front()}});
+        std::tie(victory->event, victory->time) = std::tie(end->event, end->time);
+        steps.erase(std::next(victory), std::next(end));
+    }
 }
 
 Steps withFailuresAsOne(const Steps& steps, const Cluster& names) {
@@ -258,19 +290,17 @@ Steps withFailuresAsOne(const Steps& steps, const Cluster& names) {
 /// Whether a leader was deposed by the candidacy that is refused. Otherwise the picture of the refusal has another
 /// term.
 static bool isOfSameAttempt(const Text& stepDown, const StoryStep& refusal) {
-    const auto lack = std::find_if(refusal.text.next.begin(), refusal.text.next.end(),
-                                   [](const Text& each) { return each.source == kLacks; });
-    return lack != refusal.text.next.end() && lack->arguments.front() == stepDown.arguments.back() &&
-           lack->arguments.back() == stepDown.arguments[1];
+    const std::optional<Refused> refused = refusedIn(refusal);
+    return refused && refused->candidate == stepDown.arguments.back() && refused->term == stepDown.arguments[1];
 }
 
 /// Says that the candidate who has deposed a leader is refused in a later term. The picture shows that term.
 static void addLaterAttempt(StoryStep& refusal, const StoryStep& stepDown) {
-    const auto lack = std::ranges::find(refusal.text.next, std::string_view(kLacks), &Text::source);
-    if (lack == refusal.text.next.end() || lack->arguments.size() < 3 || !tellsWhoDeposes(stepDown.text) ||
-        lack->arguments.front() != stepDown.text.arguments.back() || isOfSameAttempt(stepDown.text, refusal))
+    const std::optional<Refused> refused = refusedIn(refusal);
+    if (!refused || !tellsWhoDeposes(stepDown.text) || refused->candidate != stepDown.text.arguments.back() ||
+        isOfSameAttempt(stepDown.text, refusal))
         return;
-    Text text(kAsksAgain, {lack->arguments.front(), lack->arguments.back()});
+    Text text(kAsksAgain, {refused->candidate, refused->term});
     addSentences(text, refusal.text);
     refusal.text = std::move(text);
 }

@@ -36,6 +36,9 @@ Steps withoutRepeatedFailures(const Steps& steps);
 Steps withoutLateRefusals(const Steps& steps, const IsPinned& isPinned);
 /// Two candidates of one term that lack the same commands need only the picture of the first refusal.
 Steps withRefusalsAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned);
+/// The chosen server can win before the old leader hears of its term. A picture with two crowns would look like a
+/// fault, so the victory is told when the old leader has stepped down.
+void joinLateEndsOfHandovers(Steps& steps, const IsPinned& isPinned);
 /// "S1 and S2 ask for votes, but none of them can win."
 Steps withFailuresAsOne(const Steps& steps, const Cluster& names);
 /// An election takes in the old leader's giving way, and the timeout by hand that began it.

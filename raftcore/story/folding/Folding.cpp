@@ -110,9 +110,10 @@ void answerAtCommit(Steps& steps) {
 }
 
 /// Merges commands with their commits, as far as none of them is left open. One after the other, they merge unless they
-/// are the subject.
+/// are the subject, or one is a retry.
 Steps withWholeCommands(const Steps& steps, const Cluster& names) {
     const bool isSubject = isAboutCommands(steps);
+    const std::set<EventIndex> retries = retriesIn(steps, names);
     Steps result;
     for (std::size_t first = 0; first < steps.size();) {
         std::set<Index> open;
@@ -122,7 +123,8 @@ Steps withWholeCommands(const Steps& steps, const Cluster& names) {
             // After the commit of an earlier command, the sentence would not say that this one is sent.
             if (isArrival(steps[i]) && !isArrival(steps[first]))
                 break;
-            if (i > first && closed == i && (isSubject || isLoggedRead(steps[i])))
+            const bool hasRetry = retries.contains(steps[first].event) || retries.contains(steps[i].event);
+            if (i > first && closed == i && (isSubject || hasRetry || isLoggedRead(steps[i])))
                 break;
             for (const IndexedEntry& each : steps[i].commands)
                 static_cast<void>(isArrival(steps[i]) ? open.insert(each.index).second : open.erase(each.index) > 0);
@@ -485,6 +487,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     takeBackFalseDefeats(steps);
     takeBackFalseRescues(steps);
     leaveOutOvertakenElections(steps);
+    joinLateEndsOfHandovers(steps, isPinned);
     steps = withRefusalsAsOne(withoutLateRefusals(steps, isPinned), end, isPinned);
     steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
     steps = withReceiversAsOne(steps, kVotesForStopped, kSeveralVoteForStopped, end, isPinned);

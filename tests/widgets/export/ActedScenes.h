@@ -49,4 +49,18 @@ protected:
     }
 };
 
+/// The same with what the dialog chooses by itself: the steps go on to the outcome, and a figure has a legend.
+class DialogScenes : public ActedScenes {
+protected:
+    DialogScenes() {
+        settings_.endsOnOutcome = true;
+        settings_.hasLegend = true;
+    }
+
+    static std::string writeTo(int server, int time, const std::string& command) {
+        return R"({"do": "submit", "server": )" + std::to_string(server) + R"(, "at": )" + std::to_string(time) +
+               R"(, "command": ")" + command + "\"}";
+    }
+};
+
 } // namespace raftarium

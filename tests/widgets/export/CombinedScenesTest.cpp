@@ -5,13 +5,8 @@
 
 namespace raftarium {
 
-class CombinedScenes : public ActedScenes {
+class CombinedScenes : public DialogScenes {
 protected:
-    CombinedScenes() {
-        settings_.endsOnOutcome = true;
-        settings_.hasLegend = true;
-    }
-
     /// S1 and S2 are both refused in term 3, and S4 wins later.
     void actWriteThatOutlivesSplit() {
         act(R"({"at": 452.504, "do": "partition", "groups": [[1, 2], [3, 4]]},
@@ -19,6 +14,12 @@ protected:
                {"at": 839.702, "do": "stop", "server": 3}, {"at": 855.524, "do": "healAll"}, )" +
                 write(1174, "meal=veg"),
             164, 4);
+    }
+    void actRestartBesideStuckWrite() {
+        act(R"({"at": 300, "do": "stop", "server": 5}, )" + write(350, "v=1") +
+                R"(, {"at": 450, "do": "partition", "groups": [[2, 3]]}, )" + write(530, "v=2") +
+                R"(, {"at": 860, "do": "restart", "server": 5})",
+            200, 5);
     }
     void actRemovalAndPause() {
         act(R"({"at": 368.208, "do": "stop", "server": 4},
@@ -208,6 +209,32 @@ TEST_F(CombinedScenes, AFigureNamesNoValueBesideAServerWithTheOldOne) {
     ASSERT_TRUE(last.text.contains("owner is “bob”")) << last.text;
     const raft::Cluster then = history().stateAfter(last.moment.events);
     EXPECT_EQ(then.server(3).lastApplied, then.committed().lastIndex());
+}
+
+TEST_F(CombinedScenes, AHandoverIsNeverShownWithTwoLeaders) {
+    open(raft::readScenario(R"({"format": "raftarium", "version": "1.5", "ends": {"main": 80},
+        "cluster": {"seed": 1, "servers": 3, "options": {"leadershipTransfer": true}},
+        "actions": [{"at": 350, "do": "submit", "server": 2, "command": "a=1"}, {"at": 631, "do": "transfer", "to": 1}]})")
+             .value());
+    const auto hasTwoLeaders = [](const raft::Cluster& cluster) {
+        return cluster.server(1).role == raft::Role::leader && cluster.server(2).role == raft::Role::leader;
+    };
+    ASSERT_TRUE(hasTwoLeaders(history().stateAfter(62)));
+    expectEverywhere("S2 hears of that term a moment later, and steps down.");
+    EXPECT_TRUE(textsWhile(hasTwoLeaders).empty());
+    for (const ExportedStep& step : steps())
+        EXPECT_FALSE(hasTwoLeaders(history().stateAfter(step.moment.events))) << step.text;
+}
+
+TEST_F(CombinedScenes, NobodyHasMissedAWriteThatIsStuckBehindACut) {
+    actRestartBesideStuckWrite();
+    EXPECT_TRUE(has(texts(), "S5 restarts. It has missed v=1. "));
+}
+
+TEST_F(CombinedScenes, AFigureNotesALongWaitTwice) {
+    actRestartBesideStuckWrite();
+    const auto isWait = [](const std::string& each) { return each.starts_with("waiting"); };
+    EXPECT_EQ(std::ranges::count_if(wordsOfFigure(), isWait), 2);
 }
 
 } // namespace raftarium

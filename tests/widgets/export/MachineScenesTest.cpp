@@ -5,13 +5,8 @@
 
 namespace raftarium {
 
-class MachineScenes : public ActedScenes {
+class MachineScenes : public DialogScenes {
 protected:
-    MachineScenes() {
-        settings_.endsOnOutcome = true;
-        settings_.hasLegend = true;
-    }
-
     Texts wordsOfStep(const char* words) {
         return wordsOn(source_->picture(stepWith(words).moment, source_->look({960, 540}, {scene::Part::stage}), true));
     }

@@ -5,18 +5,7 @@
 
 namespace raftarium {
 
-class RetryScenes : public ActedScenes {
-protected:
-    RetryScenes() {
-        settings_.endsOnOutcome = true;
-        settings_.hasLegend = true;
-    }
-
-    static std::string writeTo(int server, int time, const std::string& command) {
-        return R"({"do": "submit", "server": )" + std::to_string(server) + R"(, "at": )" + std::to_string(time) +
-               R"(, "command": ")" + command + "\"}";
-    }
-};
+class RetryScenes : public DialogScenes {};
 
 TEST_F(RetryScenes, AWriteAfterItsRefusalIsARetry) {
     act(writeTo(1, 300, "x=1") + ", " + write(350, "x=1"), 40);
@@ -63,6 +52,13 @@ TEST_F(RetryScenes, AWriteThatHasReplacedALostOneIsNotRetried) {
         200);
     EXPECT_TRUE(has(texts(), "x=1 is lost"));
     EXPECT_TRUE(texts().back().starts_with("A client sends x=2")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(RetryScenes, ARetryDoesNotShareItsStepWithTheNextWrite) {
+    act(R"({"at": 290, "do": "stop", "server": 2}, )" + writeTo(1, 300, "x=1") + ", " + write(350, "x=1") + ", " +
+            write(420, "y=2"),
+        50);
+    expectEverywhere("The client retries x=1 at S3");
 }
 
 } // namespace raftarium

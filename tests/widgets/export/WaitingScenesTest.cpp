@@ -5,13 +5,8 @@
 
 namespace raftarium {
 
-class WaitingScenes : public ActedScenes {
+class WaitingScenes : public DialogScenes {
 protected:
-    WaitingScenes() {
-        settings_.endsOnOutcome = true;
-        settings_.hasLegend = true;
-    }
-
     static std::string slowDisk(int time, int server) {
         return R"({"do": "disk", "state": "slow", "at": )" + std::to_string(time) + R"(, "server": )" +
                std::to_string(server) + "}";
