@@ -32576,10 +32576,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Von nun an genügt eine Mehrheit von %1.</translation>
     </message>
     <message>
-        <source>Entry %1: the leader counts %2 of %3 in the old set, %4 of %5 in the new.</source>
-        <translation>Eintrag %1: Der Leader zählt %2 von %3 in der alten Menge, %4 von %5 in der neuen.</translation>
-    </message>
-    <message>
         <source>The leader has discarded entries that %1 needs, so it sends its snapshot.</source>
         <translation>Der Leader hat Einträge verworfen, die %1 braucht, also sendet er seinen Snapshot.</translation>
     </message>
@@ -32930,6 +32926,26 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Before that, %1 has lost term %3, because it lacks %2.</source>
         <translation>Zuvor hat %1 Term %3 verloren, weil ihm %2 fehlt.</translation>
+    </message>
+    <message>
+        <source>That is better than the outdated %1.</source>
+        <translation>Das ist besser als der veraltete Wert %1.</translation>
+    </message>
+    <message>
+        <source>%1 hears of that term a moment later, and steps down.</source>
+        <translation>%1 erfährt kurz darauf von diesem Term und tritt zurück.</translation>
+    </message>
+    <message>
+        <source>Without %1, neither side has a majority.</source>
+        <translation>Ohne %1 hat keine Seite eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>Without %1, the other side has no majority either.</source>
+        <translation>Ohne %1 hat auch die andere Seite keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>Entry %1 is confirmed by %2 of %3 old voters, and %4 of %5 new.</source>
+        <translation>Eintrag %1 ist von %2 der %3 alten und %4 der %5 neuen Wähler bestätigt.</translation>
     </message>
 </context>
 </TS>

@@ -32544,10 +32544,6 @@ Click to go to the event that wrote it.</source>
         <translation>从现在起，%1 的多数派就够了。</translation>
     </message>
     <message>
-        <source>Entry %1: the leader counts %2 of %3 in the old set, %4 of %5 in the new.</source>
-        <translation>条目 %1：领导者在旧配置中计得 %3 个中的 %2 个，在新配置中计得 %5 个中的 %4 个。</translation>
-    </message>
-    <message>
         <source>The leader has discarded entries that %1 needs, so it sends its snapshot.</source>
         <translation>领导者已丢弃了 %1 需要的一些条目，所以发送自己的快照。</translation>
     </message>
@@ -32898,6 +32894,26 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Before that, %1 has lost term %3, because it lacks %2.</source>
         <translation>此前 %1 输掉了任期 %3，因为它缺少 %2。</translation>
+    </message>
+    <message>
+        <source>That is better than the outdated %1.</source>
+        <translation>这比得到过时的 %1 要好。</translation>
+    </message>
+    <message>
+        <source>%1 hears of that term a moment later, and steps down.</source>
+        <translation>%1 稍后得知该任期，随即退位。</translation>
+    </message>
+    <message>
+        <source>Without %1, neither side has a majority.</source>
+        <translation>没有 %1，两侧都不构成多数派。</translation>
+    </message>
+    <message>
+        <source>Without %1, the other side has no majority either.</source>
+        <translation>没有 %1，另一侧也不构成多数派。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is confirmed by %2 of %3 old voters, and %4 of %5 new.</source>
+        <translation>条目 %1 已获确认：旧投票成员 %3 个中的 %2 个，新投票成员 %5 个中的 %4 个。</translation>
     </message>
 </context>
 </TS>

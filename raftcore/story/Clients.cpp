@@ -112,7 +112,7 @@ static Text waitingReadText(const Telling& telling, ReadMode mode, bool isStuck)
         return {};
     return {mode == ReadMode::lease && telling.state().transferTarget != 0
                 ? QT_TRANSLATE_NOOP("text", "%1 has to check with the others, because a transfer ends its lease.")
-                : QT_TRANSLATE_NOOP("text", "%1 first asks a majority whether it still leads."),
+                : kChecksLeadership,
             {telling.name()}};
 }
 
@@ -151,7 +151,8 @@ void Clients::beginRead(const Telling& telling, const Request& request) {
         return telling.dropActionStep();
     step->commands = {unloggedCommand(request)};
     const bool isStuck = leadsButCannotCommit(telling);
-    if (isStuck)
+    // At a leader that has been replaced, the check is no routine.
+    if (isStuck || (leads(*telling.host) && knownLeader(telling.cluster) != telling.host->id()))
         step->kind = StoryKind::read;
     addSentences(step->text, waitingReadText(telling, *request.read, isStuck));
 }
@@ -205,6 +206,17 @@ static bool repeatsLocalRead(const Cluster& cluster, const Request& request) {
     return false;
 }
 
+/// Without this, no answer would look like the failure. Empty unless a running server has an old value of the key.
+Text Clients::avoidedValueText(const Telling& telling, const Request& request, const Latest& latest) {
+    const Host* host = telling.cluster.findHost(request.server);
+    if (!telling.isSound || !host || host->stopped || host->server.state().lastApplied >= latest.applied)
+        return {};
+    const Result own = host->store.read(request.command->key);
+    if (own.kind != ResultKind::value || own == latest.value)
+        return {};
+    return {kAvoidsStaleRead, {valueName(own.value.text())}};
+}
+
 void Clients::endRead(const Telling& telling, const Request& request, const Latest& latest) {
     const std::string server = telling.cluster.nameOf(request.server);
     const std::string key = shortened(printable(request.command->key), 24);
@@ -255,6 +267,8 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
         else if (telling.isSound)
             addSentences(text,
                          QT_TRANSLATE_NOOP("text", "This read needs no entry: a majority has confirmed the leader."));
+    } else {
+        addSentences(text, avoidedValueText(telling, request, latest));
     }
     telling.tell(StoryKind::read, std::move(text), {request.server}, {unloggedCommand(request)});
 }

@@ -10,6 +10,9 @@
 namespace raft::story {
 
 inline constexpr const char* kStaysDeleted = QT_TRANSLATE_NOOP("text", "That is right: %1 was deleted.");
+inline constexpr const char* kChecksLeadership =
+    QT_TRANSLATE_NOOP("text", "%1 first asks a majority whether it still leads.");
+inline constexpr const char* kAvoidsStaleRead = QT_TRANSLATE_NOOP("text", "That is better than the outdated %1.");
 
 class Clients {
 public:
@@ -23,6 +26,7 @@ private:
     };
 
     static Latest latestOf(const Telling& telling, const std::string& key);
+    static Text avoidedValueText(const Telling& telling, const Request& request, const Latest& latest);
     void beginRead(const Telling& telling, const Request& request);
     void endRead(const Telling& telling, const Request& request, const Latest& latest);
     void tellRoutine(const Telling& telling);

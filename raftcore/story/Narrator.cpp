@@ -373,12 +373,11 @@ static void addRaisedTerm(Text& text, const Cluster& cluster, Term won) {
     const auto isRaisedLess = [&](const Host& host) {
         return raised.contains(host.id()) && host.server.state().persistent.currentTerm < highest;
     };
-    addSentences(text,
-                 {raised.size() == 1 ? QT_TRANSLATE_NOOP("text", "Failed elections have raised the term of %2 to %1.")
-                  : std::ranges::any_of(cluster.hosts(), isRaisedLess)
-                      ? QT_TRANSLATE_NOOP("text", "Failed elections have raised the terms as far as %1.")
-                      : QT_TRANSLATE_NOOP("text", "Failed elections have raised the term to %1."),
-                  {number(highest), serverNames(raised, cluster)}});
+    addSentences(text, {raised.size() == 1 ? kHasRaisedTerm
+                        : std::ranges::any_of(cluster.hosts(), isRaisedLess)
+                            ? QT_TRANSLATE_NOOP("text", "Failed elections have raised the terms as far as %1.")
+                            : QT_TRANSLATE_NOOP("text", "Failed elections have raised the term to %1."),
+                        {number(highest), serverNames(raised, cluster)}});
 }
 
 /// What a fault or a restart means if the cluster stays in the trouble that it was in.

@@ -2,6 +2,7 @@
 #include "raftcore/story/Standing.h"
 
 #include "raftcore/explain/Reach.h"
+#include "raftcore/simulation/Parting.h"
 #include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/LogValues.h"
 #include "raftcore/story/Names.h"
@@ -179,6 +180,21 @@ static bool isOtherHalfStuck(const Cluster& cluster, ServerId leader) {
     return apart > 1 && 2 * apart == voters.size() && !explaining::mayElect(cluster);
 }
 
+/// Names the voters that are down, if the servers cut off from a leader would be a majority with them.
+static Text otherSideShortText(const Cluster& cluster, ServerId leader) {
+    const Configuration& members = cluster.server(leader).configuration;
+    ServerSet apart;
+    ServerSet down;
+    for (const Host& host : cluster.hosts()) {
+        if (members.isVoter(host.id()) && cluster.network().isCut(leader, host.id()))
+            (host.isActive() ? apart : down).insert(host.id());
+    }
+    if (apart.empty() || members.isMajority(apart) || !members.isMajority(apart.united(down)) ||
+        sidesOf(cluster.network(), cluster.servers()).size() != 2)
+        return {};
+    return {kOtherSideIsShort, {serverNames(down, cluster)}};
+}
+
 Text gainOfShrinkingText(const Cluster& cluster, ServerId leader) {
     const ServerSet reached = reachOf(cluster, leader, MessageKind::appendEntries);
     const Configuration& first = *cluster.findHost(leader)->initial;
@@ -196,8 +212,8 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     const ServerId leader = cluster.leader();
     if (now == Prospect::leaderLacksMajority) {
         Text text = powerlessText(cluster, leader, !mayCommitAnything(cluster, leader));
-        if (isOtherHalfStuck(cluster, leader))
-            addSentences(text, kOthersCannotElect);
+        addSentences(text, isOtherHalfStuck(cluster, leader) ? Text(kOthersCannotElect)
+                                                             : otherSideShortText(cluster, leader));
         return text;
     }
     if (now == Prospect::electionImpossible)

@@ -13,6 +13,11 @@ inline constexpr const char* kQueueOutlastsCut =
     QT_TRANSLATE_NOOP("text", "%1 is cut off, but messages from before the cut wait in its queue.");
 inline constexpr const char* kWasQueued = QT_TRANSLATE_NOOP("text", "The news was in its queue, from before the cut.");
 
+inline constexpr const char* kOtherSideIsShort =
+    QT_TRANSLATE_NOOP("text", "Without %1, the other side has no majority either.");
+inline constexpr const char* kHasRaisedTerm =
+    QT_TRANSLATE_NOOP("text", "Failed elections have raised the term of %2 to %1.");
+
 /// Whether "cannot" can be said of this cluster: its servers are ours, and keep the rules.
 bool isPredictable(const Cluster& cluster);
 

@@ -286,6 +286,23 @@ private:
 
 } // namespace
 
+/// The look of panels that stand side by side. Between close rows, the tag of a replaced entry would touch both.
+static scene::SheetLook withRoomForTags(ExportSource& source, std::span<const ExportedStep> steps,
+                                        scene::SheetLook look) {
+    constexpr double kGapForTag = 9;
+    const auto hasTag = [&](const ExportedStep& step) {
+        return std::ranges::contains(textsOn(source.picture(step.moment, look, true)), scene::Subject::lostEntry,
+                                     [](const auto& each) { return each.first.subject; });
+    };
+    if (look.options.hasRows() && std::ranges::any_of(steps, hasTag)) {
+        const std::size_t rows =
+            std::max(source.timeline().present().hosts().size(), source.maker().frame().options.room.servers);
+        look.options.extraRowGap = kGapForTag;
+        look.size.height += kGapForTag * static_cast<double>(rows);
+    }
+    return look;
+}
+
 /// The captions of panels that stand side by side begin below the lowest of their pictures.
 static double usedHeightOf(ExportSource& source, std::span<const ExportedStep> steps, const scene::SheetLook& look) {
     double lowest = 0;
@@ -382,12 +399,16 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     scene::Point corner;
     double bottom = 0;
     double height = 0;
+    scene::SheetLook lookOfLine = look;
     for (std::size_t i = 0; i < moments->size(); ++i) {
         const ExportedStep& each = (*moments)[i];
         corner = i % columns == 0 ? scene::Point{0, bottom} : corner + scene::Point{look.size.width + kPanelGap, 0};
-        if (i % columns == 0)
-            height = usedHeightOf(source, std::span(*moments).subspan(i, std::min(columns, moments->size() - i)), look);
-        const scene::Sheet panel = source.picture(each.moment, look, true);
+        if (i % columns == 0) {
+            const auto line = std::span(*moments).subspan(i, std::min(columns, moments->size() - i));
+            lookOfLine = withRoomForTags(source, line, look);
+            height = usedHeightOf(source, line, lookOfLine);
+        }
+        const scene::Sheet panel = source.picture(each.moment, lookOfLine, true);
         if (settings.hasLegend)
             addMarksOf(panel, source.maker().frame(), marks);
         notesBelow.addPanel(panel, source.timeline().present(), look.options, settings.hasLegend);

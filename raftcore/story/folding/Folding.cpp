@@ -249,6 +249,21 @@ void tellWaitOnce(Steps& steps) {
     }
 }
 
+/// How a leader checks a read is told once. A later read that is answered right away needs only its answer.
+Steps withoutRepeatedChecks(const Steps& steps, const IsPinned& isPinned) {
+    Steps result;
+    bool isTold = false;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const StoryStep& step = steps[i];
+        const bool isRepeated = says(step.text, kChecksLeadership) && std::exchange(isTold, true);
+        const bool isAnswered = i + 1 < steps.size() && steps[i + 1].kind == Kind::read &&
+                                steps[i + 1].servers == step.servers && steps[i + 1].commands == step.commands;
+        if (!isRepeated || step.kind != Kind::action || !isAnswered || isPinned(step.event))
+            result.push_back(step);
+    }
+    return result;
+}
+
 /// Whether a step only ends a repair that is among those `told`, after a command or a commit has come between.
 bool isStraggler(const StoryStep& step, const Steps& told) {
     const auto before = std::find_if(told.rbegin(), told.rend(), [](const StoryStep& each) {
@@ -410,14 +425,15 @@ Steps withoutEarlierMistakes(const Steps& steps, const IsPinned& isPinned) {
 }
 
 /// A read through the log needs no step for its commit, and nothing is told twice in a row.
-Steps withoutDoubles(const Steps& steps) {
-    const auto continues = [](StepRun run, const StoryStep& next) {
+Steps withoutDoubles(const Steps& steps, const IsPinned& isPinned) {
+    const auto continues = [&isPinned](StepRun run, const StoryStep& next) {
         const StoryStep& last = run.back();
         const bool isAnswer =
             last.kind == Kind::committed && next.kind == Kind::read && last.time == next.time && isLoggedRead(last);
         // The refusal of an old leader's message is only how it hears of the new term.
         const bool isHowItHears =
-            last.text.source == kOldLeaderRefused && next.kind == Kind::leader && !next.text.next.empty();
+            last.text.source == kOldLeaderRefused && ((next.kind == Kind::leader && !next.text.next.empty()) ||
+                                                      (next.text.source == kHearsOfTermFrom && !isPinned(last.event)));
         return isAnswer || isHowItHears || (next.kind == Kind::command && next.text == last.text && !isArrival(next));
     };
     return mergedRuns(steps, continues, [](StepRun run) { return run.back(); });
@@ -495,12 +511,14 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withReceiversAsOne(steps, kRefusesOvertaken, kRefuseOvertaken, end, isPinned);
     steps = withWholeChanges(withoutEarlierMistakes(steps, isPinned), isPinned);
     foldRoutineEndsOfJoint(steps, isPinned);
+    steps = withoutRepeatedChecks(steps, isPinned);
     dropFirstCandidacy(steps, isPinned);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);
     steps = withReceiversAsOne(withLaterLeadersAsOne(steps), kLastMessage, kLastMessages, end, isPinned);
     steps = withUnheardCommandsAsOne(withoutShortWaits(steps, isPinned), isPinned);
-    steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutRepeatedRepairs(steps, isPinned), end)));
+    steps = withoutDoubles(withStuckCommandsAsOne(withWholeCommands(withoutRepeatedRepairs(steps, isPinned), end)),
+                           isPinned);
     steps = withOneStepPerEvent(withActionsMerged(withRepairsAsOne(steps, end), end, isPinned));
     tellWaitOnce(steps);
     shortenRepeatedStepDowns(steps);
@@ -536,9 +554,11 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
     // It would seem to be about the command that a follower has just got.
     if (!steps.back().commands.empty() && steps.back().commands.back().index > end.committed().lastIndex())
         return {};
-    // After a command that has run twice, or beside a deleted key, it would reassure about the wrong thing.
-    if (says(steps.back().text, kStaysDeleted) ||
-        std::ranges::any_of(steps, [](const StoryStep& each) { return says(each.text, kIsRetry); }))
+    // After a command that has run twice or an old value, or beside a deleted key, it would reassure about the wrong
+    // thing.
+    if (says(steps.back().text, kStaysDeleted) || std::ranges::any_of(steps, [](const StoryStep& each) {
+            return says(each.text, kIsRetry) || says(each.text, kAvoidsStaleRead);
+        }))
         return {};
     const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
     // Nobody doubts that after a handover.

@@ -2,6 +2,7 @@
 #include "raftcore/story/folding/StepTexts.h"
 
 #include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/Clients.h"
 #include "raftcore/story/CommitReasons.h"
 #include "raftcore/story/Elections.h"
 #include "raftcore/story/Members.h"
@@ -113,6 +114,9 @@ Text briefTextOf(const StoryStep& step) {
                   });
     if (text.source == kBeginsJoint)
         text.source = kBeginsJointInShort;
+    // Without its count, "cannot win" would have no reason.
+    if (text.source == kCannotWin && text.next.size() < step.text.next.size())
+        text.source = shortFailureOf(step).source;
     // Where a vote should not have been given, it matters whose it was.
     if (!text.next.empty() && !says(text, kAbsentVoteCounts) && step.kind != Kind::violation)
         shortenVictory(text);
@@ -260,6 +264,7 @@ static bool needsItsAsides(const StoryStep& step) {
            step.text.source == kAsksThroughLog || step.text.source == kLosesQuorum ||
            says(step.text, kHeartbeatsGoOn) || says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) ||
            says(step.text, kTermIsTaken) || says(step.text, kWinsTooLate) || says(step.text, kWinsByOpenChange) ||
+           says(step.text, kAvoidsStaleRead) || (step.kind == Kind::read && says(step.text, kChecksLeadership)) ||
            says(step.text, kWasQueued) || says(step.text, kSwapFindsNothing) || says(step.text, kSwapFindsOther) ||
            std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal);
 }
@@ -278,6 +283,8 @@ static Text shortActionOf(const StoryStep& step) {
             each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware || each.source == kChangeIsOpen ||
             each.source == kVoteComesTooLate || each.source == kVotesComeTooLate)
             addSentences(text, each);
+        else if (each.source == kOtherSideIsShort)
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "Without %1, neither side has a majority."), each.arguments});
     }
     return text;
 }
@@ -427,7 +434,9 @@ static bool explainsNext(const StoryStep& step, const StoryStep& next, bool isAl
     if (!next.isOutcome() || step.text.next.empty())
         return false;
     const Text& last = step.text.next.back();
-    const bool takesMajority = step.kind == Kind::action && next.kind == Kind::noMajority && !tellsMajorityKept(last);
+    // The fewest words of a split have their own sentence for the other side.
+    const bool takesMajority = step.kind == Kind::action && next.kind == Kind::noMajority && !tellsMajorityKept(last) &&
+                               last.source != kOtherSideIsShort;
     return last.source == kNoLongerHears || (isAlone && (tellsMajorityBack(last) || takesMajority));
 }
 
@@ -485,7 +494,12 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         if (namesOldLeaders(each) && hasTwoLeaders && stepDownOf(next).empty())
             addSentences(text, each);
     }
-    if (explainsNext(step, next, isAlone) && std::count(text.next.begin(), text.next.end(), step.text.next.back()) == 0)
+    // That a high term does not win is what the refusal is to show.
+    if (const auto raised = std::ranges::find(step.text.next, std::string_view(kHasRaisedTerm), &Text::source);
+        raised != step.text.next.end() && isRefusedForItsLog(next) && isAlone)
+        addSentences(text, *raised);
+    else if (explainsNext(step, next, isAlone) &&
+             std::count(text.next.begin(), text.next.end(), step.text.next.back()) == 0)
         addSentences(text, step.text.next.back());
     // The next sentence is about that election.
     if (!text.next.empty() && text.next.back().source == kNoLongerHears)

@@ -21,6 +21,30 @@ protected:
                 R"(, {"at": 860, "do": "restart", "server": 5})",
             200, 5);
     }
+    /// Neither side has a majority until S5 is back. The write of S3 is lost.
+    void actSplitDuringMaintenance(const std::string& key = "seat") {
+        act(R"({"at": 313.518, "do": "stop", "server": 5}, {"at": 465.426, "do": "partition", "groups": [[2, 3]]}, )" +
+                write(537, key + "=Ann") + R"(, {"at": 693.99, "do": "restart", "server": 5}, )" +
+                write(883, key + "=Bob") + R"(, {"at": 1031.876, "do": "healAll"})",
+            246, 5);
+    }
+    void actReadsAfterPause() {
+        act(write(432, "lock=ann") + R"(, {"at": 652, "do": "pause", "server": 3}, )" + write(1050, "lock=bob") +
+                R"(, {"at": 1277, "do": "resume", "server": 3}, {"do": "read", "key": "lock", "server": 3, "mode": "readIndex"},
+                   {"at": 1403, "do": "read", "key": "lock", "server": 1, "mode": "readIndex"})",
+            321, 5, R"({"noOp": true, "readIndex": true})");
+    }
+    /// Where the texts of the figure are that begin with these words.
+    std::vector<scene::Rect> placesInFigure(const std::string& words) {
+        const PictureLayout layout = layoutOf(*source_, settings_, *formatOf("a.svg"), {source_->moment(1)}, false);
+        const scene::Sheet figure = panelsOf(*source_, settings_, layout, always).value();
+        std::vector<scene::Rect> places;
+        for (const scene::Primitive& each : figure.parts.front().picture.layers.front().primitives) {
+            if (const auto* text = std::get_if<scene::Text>(&each.shape); text && text->text.starts_with(words))
+                places.push_back(scene::bounds(each));
+        }
+        return places;
+    }
     void actRemovalAndPause() {
         act(R"({"at": 368.208, "do": "stop", "server": 4},
                {"at": 505.785, "do": "changeConfiguration", "voters": [1, 2, 3], "method": "joint"},
@@ -235,6 +259,59 @@ TEST_F(CombinedScenes, AFigureNotesALongWaitTwice) {
     actRestartBesideStuckWrite();
     const auto isWait = [](const std::string& each) { return each.starts_with("waiting"); };
     EXPECT_EQ(std::ranges::count_if(wordsOfFigure(), isWait), 2);
+}
+
+TEST_F(CombinedScenes, ASplitNamesTheServerThatTheLargerSideLacks) {
+    actSplitDuringMaintenance();
+    expectEverywhere("Without S5, the other side has no majority either.");
+}
+
+TEST_F(CombinedScenes, AVideoSaysWhyACandidateCannotWin) {
+    actSplitDuringMaintenance();
+    EXPECT_TRUE(has(textsOfGif(), "S1 asks for votes, but reaches no majority."));
+}
+
+TEST_F(CombinedScenes, TheTagOfALostWriteIsClearOfTheRowAbove) {
+    actSplitDuringMaintenance();
+    const std::vector<scene::Rect> tags = placesInFigure("was seat=Ann");
+    ASSERT_EQ(tags.size(), 2U);
+    for (const scene::Rect& command : placesInFigure("seat=Bob")) {
+        for (const scene::Rect& tag : tags)
+            EXPECT_FALSE(command.y < tag.y && command.intersects(tag.grown(8)));
+    }
+}
+
+TEST_F(CombinedScenes, ALegendHasTheLongTagOfItsFigure) {
+    actSplitDuringMaintenance("account");
+    const Texts words = wordsOfFigure();
+    EXPECT_EQ(std::ranges::count(words, "was account=Ann"), 3);
+    EXPECT_FALSE(has(words, "was term"));
+}
+
+TEST_F(CombinedScenes, AReadAtAReplacedLeaderKeepsItsCheck) {
+    actReadsAfterPause();
+    expectEverywhere("S3 first asks a majority whether it still leads.");
+    expectEverywhere("That is better than the outdated “ann”.");
+    EXPECT_FALSE(has(texts(), "S1 first asks a majority"));
+    EXPECT_FALSE(has(texts(), "Nothing that was committed is lost."));
+}
+
+TEST_F(CombinedScenes, NoMessageIsLeftWhileALeaderStepsDownFromItsQueue) {
+    actReadsAfterPause();
+    const scene::VideoScript video = gif();
+    const auto frame =
+        std::ranges::find(video.frames, stepWith("steps down").moment.events, &scene::VideoFrame::events);
+    ASSERT_NE(frame, video.frames.end());
+    for (const scene::MessageFact& message :
+         factsOf(video, static_cast<std::size_t>(frame - video.frames.begin())).messages)
+        EXPECT_NE(message.shape, scene::MessageShape::appendEntries);
+}
+
+TEST_F(CombinedScenes, AFigureSaysWhereARefusedCandidateHasItsTermFrom) {
+    act(R"({"at": 306.3, "do": "partition", "groups": [[2]]}, )" + write(433, "grade=A") +
+            R"(, {"at": 1384.487, "do": "stop", "server": 3}, {"at": 1431, "do": "healAll"}, {"do": "timeout", "server": 2})",
+        150);
+    expectEverywhere("Failed elections have raised the term of S2 to 5.");
 }
 
 } // namespace raftarium

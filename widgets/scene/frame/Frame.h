@@ -128,6 +128,8 @@ struct ViewOptions {
     bool showsApplied = true;
     /// For an export that tells the steps of a story, rather than only captions or a lecture.
     bool isOfStory = false;
+    /// How much further apart than usual the rows are, in pixels. The tag of a replaced entry needs that in a figure.
+    double extraRowGap = 0;
     /// Names the mistakes that the servers are set to make.
     bool namesMistakes = true;
     /// For somebody who plays: each server in the ring shows the value that it changed last, and entries their

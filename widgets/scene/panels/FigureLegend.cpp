@@ -127,7 +127,7 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const Frame& frame,
     return samples;
 }
 
-static LegendExample exampleOf(const Id& id, const raft::Cluster& cluster, const StageFacts& facts) {
+static LegendExample exampleOf(const Id& id, const Frame& frame, const StageFacts& facts) {
     for (const MessageFact& message : facts.messages) {
         if (id == messageId(message.id))
             return {message.term, {}, message.entries};
@@ -138,9 +138,12 @@ static LegendExample exampleOf(const Id& id, const raft::Cluster& cluster, const
     if (id.subject == Subject::snapshot)
         return {server->snapshotTerm, {}, {}, server->snapshotIndex};
     LegendExample example{server->term, {}};
-    const raft::Log& log = cluster.server(id.server).persistent.log;
-    if ((id.subject == Subject::entry || id.subject == Subject::lostEntry) && log.has(id.number))
+    const raft::ServerState& state = frame.cluster.server(id.server);
+    const raft::Log& log = state.persistent.log;
+    if ((id.subject == Subject::entry || id.subject == Subject::lostEntry) && log.has(id.number)) {
         example = {log.at(id.number).term, shortCommand(log.at(id.number))};
+        example.state = shownEntry(frame, state, id.number).state;
+    }
     for (const LostFact& lost : facts.lost) {
         if (lost.server == id.server && lost.lost.entry.index == id.number)
             example.number = lost.lost.entry.term;
@@ -166,7 +169,6 @@ static std::optional<std::size_t> itemOf(const Samples::Sample& sample) {
 }
 
 LegendMarks marksIn(const Picture& picture, const Frame& frame) {
-    const raft::Cluster& cluster = frame.cluster;
     const StageFacts facts = factsOf(frame);
     std::set<Id> things;
     std::map<Id, std::string> tags;
@@ -193,8 +195,7 @@ LegendMarks marksIn(const Picture& picture, const Frame& frame) {
     LegendMarks marks;
     for (const Id& id : things) {
         for (const Samples::Sample& sample : samplesFor(id, frame, facts, hasSmallDiscs)) {
-            if (const auto item = itemOf(sample);
-                item && marks.try_emplace(*item, exampleOf(id, cluster, facts)).second)
+            if (const auto item = itemOf(sample); item && marks.try_emplace(*item, exampleOf(id, frame, facts)).second)
                 std::tie(marks[*item].tag, marks[*item].width) = std::pair(tags[id], widths[id]);
         }
     }
@@ -217,7 +218,10 @@ Picture legendOf(const LegendMarks& marks, const Canvas& canvas) {
     for (const auto& [position, example] : marks) {
         const FigureItem& item = kFigureSamples[position];
         const std::string words = canvas.words.say({item.words, {raft::number(example.number)}});
-        const double indent = item.width + kBesideSample;
+        // A tag can be wider than its entry.
+        const double sample =
+            std::max(item.width, canvas.measure.width(example.tag, {kSmallestText, Weight::semiBold}) + kBesideSample);
+        const double indent = sample + kBesideSample;
         const double width = indent + canvas.measure.width(words, font);
         if (next.x > kEdge && next.x + width > canvas.size.width - kEdge)
             next = {kEdge, next.y + kLine};
@@ -227,7 +231,7 @@ Picture legendOf(const LegendMarks& marks, const Canvas& canvas) {
         const bool isState = state && *state != EntryState::lost;
         entry = isState && !entry ? &example : entry;
         samples.take(isState ? LegendExample{entry->term, {}} : example);
-        samples.draw({next.x, next.y, item.width, kLine}, item.sample);
+        samples.draw({next.x, next.y, sample, kLine}, item.sample);
         const auto lines = wrapped(canvas.measure, words, font, canvas.size.width - kEdge - next.x - indent + 1, 3);
         sketch.lines({next.x + indent, next.y + kLine / 2 - 7.5 * static_cast<double>(lines.size())}, lines, font,
                      canvas.theme.ink, 15, 12);

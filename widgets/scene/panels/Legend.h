@@ -38,6 +38,8 @@ struct LegendExample {
     std::string tag{};
     /// How wide a snapshot is drawn, which decides its words; 0 for other things.
     double width = 0;
+    /// That of a configuration's entry.
+    EntryState state = EntryState::uncommitted;
 };
 
 /// Items of a figure's legend, in the order in which they are shown.

@@ -101,7 +101,7 @@ public:
     }
     void configuration(const Rect& place) const {
         // Their words differ, but all have the ring.
-        drawEntry(sketch_, cellIn(place), {1, example_.term, EntryState::uncommitted, true}, {}, {cellFonts().term, 0});
+        drawEntry(sketch_, cellIn(place), {1, example_.term, example_.state, true}, {}, {cellFonts().term, 0});
     }
     void progress(const Rect& place) const {
         const Point middle = place.center();
@@ -228,16 +228,20 @@ private:
     void show(const Rect& place, EntryState state) const {
         if (state != EntryState::lost)
             return drawEntry(sketch_, cellIn(place), {3, example_.term, state}, example_.command, cellFonts());
-        const Rect cell = cellIn(place).moved({0, 6 * unit_});
         const double font = cellFonts().command;
+        // A figure has shown this command on one line.
+        const double needed = sketch_.measure().width(example_.command, {font, Weight::medium}) + font;
+        const Rect usual = cellIn(place).moved({0, 6 * unit_});
+        const Rect cell = around(usual.center(), std::clamp(needed, usual.width, place.width), usual.height);
         drawEntry(sketch_, cell, {3, isForFigure_ ? example_.term : 3, EntryState::known},
                   isForFigure_ ? example_.command : "z=4", cellFonts());
         const EntryFact former{3, isForFigure_ ? example_.number : 2, state};
         ReplacedTag tag = replacedTags({{cell, former}}, font, sketch_.measure(), words_).front();
-        if (const double width = sketch_.measure().width(example_.tag, {font, Weight::semiBold}) + font / 2;
-            !example_.tag.empty() && width < 1.6 * place.width) {
+        if (!example_.tag.empty()) {
             tag.text = example_.tag;
-            tag.place.width = std::max(tag.place.width, width);
+            tag.place =
+                around({cell.center().x, tag.place.center().y},
+                       sketch_.measure().width(tag.text, {font, Weight::semiBold}) + font / 2, tag.place.height);
         }
         drawTag(sketch_, tag, font);
     }

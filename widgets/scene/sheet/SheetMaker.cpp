@@ -185,6 +185,41 @@ static bool crossesOutWaiting(const raft::InFlight& flight, const raft::Cluster&
            });
 }
 
+/// The heartbeats of a leader that has stepped down since would seem to come from a follower.
+static bool isHeartbeatOfDeposed(const raft::Message& message, const raft::Cluster& cluster) {
+    return message.isHeartbeat() && cluster.findHost(message.from) &&
+           cluster.server(message.from).persistent.currentTerm > message.term;
+}
+
+/// The messages that a video leaves out, in the order of their numbers.
+static std::vector<std::uint64_t> unseenMessages(const Frame& frame,
+                                                 const std::function<bool(const raft::InFlight&)>& isHidden,
+                                                 bool hidesDelayed, bool isAfterStepDown) {
+    std::vector<std::pair<const raft::InFlight*, bool>> all;
+    for (const raft::InFlight& flight : frame.cluster.inFlight())
+        all.emplace_back(&flight, flight.arrived);
+    for (const raft::Host& host : frame.cluster.hosts()) {
+        for (const raft::InFlight& flight : host.inbox)
+            all.emplace_back(&flight, true);
+    }
+    std::ranges::sort(all, {}, [](const auto& each) { return each.first->id; });
+    // Messages pile up at a paused server, and all leave at once when it runs again. The first of each link stands for
+    // them. When that one has deposed a leader, the next would be taken for it.
+    std::set<std::pair<raft::ServerId, raft::ServerId>> piles;
+    std::vector<std::uint64_t> unseen;
+    for (const auto& [flight, waits] : all) {
+        const raft::Message& message = *flight->message;
+        const bool isSpare = waits && (message.isBeat() || (isAfterStepDown && flight->arrived) ||
+                                       !piles.emplace(message.from, message.to).second);
+        const bool isOutOfPlace =
+            isHidden(*flight) || (frame.options.isOfStory && isHeartbeatOfDeposed(message, frame.cluster));
+        const bool isAwaited = !hidesDelayed && std::ranges::contains(frame.delayed, flight->id);
+        if ((isOutOfPlace && !isAwaited) || isSpare || crossesOutWaiting(*flight, frame.cluster))
+            unseen.push_back(flight->id);
+    }
+    return unseen;
+}
+
 /// Removes what this sheet does not show, or what would seem to contradict its text.
 void SheetMaker::leaveOut(Frame& frame) const {
     const raft::EventIndex events = timeline_.moment().events;
@@ -230,20 +265,9 @@ void SheetMaker::leaveOut(Frame& frame) const {
         return !flight.message->isClients() &&
                (state_.hidesMessages || state_.hidden->contains({flight.cause, flight.message->to}));
     };
-    // Messages pile up at a paused server, and all leave at once when it runs again. One for each link stands for them.
-    std::set<std::pair<raft::ServerId, raft::ServerId>> piles;
-    const auto consider = [&](const raft::InFlight& flight, bool waits) {
-        const raft::Message& message = *flight.message;
-        const bool isSpare = waits && (message.isBeat() || !piles.emplace(message.from, message.to).second);
-        const bool isAwaited = !state_.hidesMessages && std::ranges::contains(frame.delayed, flight.id);
-        if ((isHidden(flight) && !isAwaited) || isSpare || crossesOutWaiting(flight, frame.cluster))
-            frame.unseen.push_back(flight.id);
-    };
-    for (const raft::InFlight& flight : frame.cluster.inFlight())
-        consider(flight, flight.arrived);
-    for (const raft::Host& host : frame.cluster.hosts())
-        std::for_each(host.inbox.begin(), host.inbox.end(), [&](const raft::InFlight& each) { consider(each, true); });
-    std::sort(frame.unseen.begin(), frame.unseen.end());
+    const bool isAfterStepDown =
+        events > 0 && (timeline_.history().record(events - 1).marks & raft::mark::kStepDown) != 0;
+    frame.unseen = unseenMessages(frame, isHidden, state_.hidesMessages, isAfterStepDown);
     std::erase_if(frame.losses, [&](const Loss& loss) { return isHidden(loss.message); });
 }
 

@@ -281,7 +281,7 @@ std::string majoritySentence(const StageFacts& facts, const Words& words) {
         return {};
     const JointFact& joint = *facts.joint;
     return words.say(
-        {QT_TRANSLATE_NOOP("text", "Entry %1: the leader counts %2 of %3 in the old set, %4 of %5 in the new."),
+        {QT_TRANSLATE_NOOP("text", "Entry %1 is confirmed by %2 of %3 old voters, and %4 of %5 new."),
          {std::to_string(joint.index), std::to_string(agreeingIn(joint.old)), std::to_string(joint.old.size()),
           std::to_string(agreeingIn(joint.next)), std::to_string(joint.next.size())}});
 }

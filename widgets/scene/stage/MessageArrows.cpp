@@ -244,6 +244,28 @@ std::vector<DrawnMessage> placeOnArrows(const std::vector<DrawnArrow>& arrows, c
     return placed;
 }
 
+std::vector<Point> placesOfCount(const DrawnMessage& drawn, Size size, const std::vector<DrawnArrow>& arrows,
+                                 const StageLayout& layout) {
+    const double glyph = layout.sizes.glyph;
+    std::vector<Point> places;
+    for (const Point corner : {Point{1, -1}, Point{-1, -1}, Point{1, 1}, Point{-1, 1}})
+        places.push_back(drawn.pose.center +
+                         Point{corner.x * (glyph * 0.5 + size.width / 2 + 1), corner.y * glyph * 0.3});
+    if (const auto own = std::ranges::find(arrows, drawn.fact, &DrawnArrow::fact);
+        own != arrows.end() && drawn.fact->isLost) {
+        const double beyond = own->line.back().y < own->line.front().y ? -1 : 1;
+        places.push_back(own->line.back() + Point{size.width / 2, beyond * (arrowHeadOf(layout) + 0.7 * size.height)});
+    }
+    std::ranges::stable_partition(places, [&](Point center) {
+        return std::ranges::none_of(arrows, [&](const DrawnArrow& arrow) {
+            return std::ranges::adjacent_find(arrow.line, [&](Point from, Point to) {
+                       return distanceToSegment(center, from, to) < size.width / 2;
+                   }) != arrow.line.end();
+        });
+    });
+    return places;
+}
+
 std::vector<Rect> placesAlong(const std::vector<DrawnArrow>& arrows, const StageLayout& layout) {
     std::vector<Rect> places;
     const double side = 1.2 * layout.sizes.glyph;

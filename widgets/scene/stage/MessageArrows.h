@@ -24,6 +24,11 @@ std::vector<DrawnArrow> arrowsOf(const StageFacts& facts, const StageLayout& lay
 std::vector<DrawnMessage> placeOnArrows(const std::vector<DrawnArrow>& arrows, const StageLayout& layout,
                                         const std::vector<Rect>& taken);
 
+/// Where the count of a message can stand, the best place first: at its corners, or beside the cross that ends its
+/// arrow. Places on an arrow come last.
+std::vector<Point> placesOfCount(const DrawnMessage& drawn, Size size, const std::vector<DrawnArrow>& arrows,
+                                 const StageLayout& layout);
+
 /// Squares that together cover the arrows and their glyphs, for texts to stay clear of.
 std::vector<Rect> placesAlong(const std::vector<DrawnArrow>& arrows, const StageLayout& layout);
 

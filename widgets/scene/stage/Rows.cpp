@@ -156,8 +156,9 @@ private:
         const bool hasNotes = std::any_of(facts_.servers.begin(), facts_.servers.end(), [this](const ServerFact& each) {
             return !badgesOf(each, canvas_.words).empty();
         });
-        const double taken =
-            hasNotes || !answers_.empty() ? rows_.notes.right() : (hasValues ? rows_.indexes.right() : rows_.indexes.x);
+        const double taken = hasNotes || frame_.options.room.badges > 0 || !answers_.empty()
+                                 ? rows_.notes.right()
+                                 : (hasValues ? rows_.indexes.right() : rows_.indexes.x);
         const Rect corner{area.right() - size.width, rows_.foot.y - size.height, size.width, size.height};
         if (corner.x >= taken && corner.y >= geometry_.cells.y && !openMessage(frame_))
             return key.draw(words_, corner);
@@ -300,8 +301,7 @@ private:
         if (rows_.indexes.width > 0 || !badgesOf(fact, canvas_.words).empty() ||
             (frame_.isFigure() && needsRoleWords(fact)) || (request && request->server == fact.id))
             return;
-        const raft::Index last = frame_.cluster.server(fact.id).persistent.log.lastIndex();
-        const double left = (last > 0 ? geometry_.indexToX(last + 1) : geometry_.cells.x) + reach;
+        const double left = endOfLog(fact.id) + reach;
         top_.show({Subject::condition, fact.id, 0, 0});
         for (const double text : {plain_.size, 0.0}) {
             if (const Size size = badgesSize(badges, reach, text, canvas_.measure);
@@ -431,6 +431,10 @@ private:
     }
 
     [[nodiscard]] double endOfLogs() const { return geometry_.indexToX(geometry_.columns + 1); }
+    [[nodiscard]] double endOfLog(raft::ServerId server) const {
+        const raft::Index last = frame_.cluster.server(server).persistent.log.lastIndex();
+        return last > 0 ? geometry_.indexToX(std::max(last, geometry_.folded) + 1) : geometry_.cells.x;
+    }
 
     /// Where no message needs the lanes, the client stands in their place. Otherwise it stands behind the logs, or
     /// beside them.
@@ -479,8 +483,11 @@ private:
             if (badges.empty() || size.width > rows_.notes.width + 0.5)
                 continue;
             // In a figure, the edge of a panel is nearer to the next one's server.
-            const bool isAtLog = frame_.isFigure() && rows_.indexes.width <= 0;
-            const double left = isAtLog ? std::min(rows_.notes.x, endOfLogs() + reach) : rows_.notes.x;
+            // In a story, only values stand in a column. A sign far behind a short log seems to belong to nobody.
+            const bool isAtOwnLog = frame_.options.isOfStory && !frame_.options.showKeys;
+            const bool isAtLog = (frame_.isFigure() || isAtOwnLog) && rows_.indexes.width <= 0;
+            const double end = isAtOwnLog ? endOfLog(fact.id) : endOfLogs();
+            const double left = isAtLog ? std::min(rows_.notes.x, end + reach) : rows_.notes.x;
             const Rect place{left, y + (geometry_.cell.height - size.height) / 2, size.width, size.height};
             const Id id{Subject::condition, fact.id, 0, 0};
             words_.show(id);

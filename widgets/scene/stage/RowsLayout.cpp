@@ -26,7 +26,8 @@ constexpr double kAtEase = 0.7;
 /// The height of a client's row, relative to the text size.
 constexpr double kClientRow = 1.6;
 
-void divideHeight(RowsPlaces& rows, std::size_t clients, const Rect& area) {
+/// Leaves `spare` of the height unused.
+void divideHeight(RowsPlaces& rows, std::size_t clients, const Rect& area, double spare) {
     // In sizes of the text.
     constexpr double kHeadHeight = 2.7;
     constexpr double kFootHeight = 1.4;
@@ -49,12 +50,13 @@ void divideHeight(RowsPlaces& rows, std::size_t clients, const Rect& area) {
     const double text = logs.texts.least;
     const auto count = static_cast<double>(rows.seatsKept);
     // The bracket and the indexes stand above the rows. A low stage does without hints.
-    const bool isHigh = area.height > kHighRow * text * (count + 2);
+    const bool isHigh = area.height - spare > kHighRow * text * (count + 2);
     const double head = (kHeadHeight + (clients > 0 && isHigh ? kClientRow : 0)) * text;
-    const double foot =
-        area.height > head + kRowWithFoot * text * std::min(count + 1, kMostRowsCounted) ? kFootHeight * text : 0;
+    const double foot = area.height - spare > head + kRowWithFoot * text * std::min(count + 1, kMostRowsCounted)
+                            ? kFootHeight * text
+                            : 0;
     rows.foot = {area.x, area.bottom() - foot, area.width, foot};
-    const double room = std::max(1.0, area.height - head - foot);
+    const double room = std::max(1.0, area.height - spare - head - foot);
     logs.rowStep = std::min(room / (count + kBelowLastRow),
                             std::max(kHighestRow * text, std::min(area.height / kRowsDown, area.width / kRowsAcross)));
     // A command below the term matters more than the gap for an open message, but less than that for a tag.
@@ -268,9 +270,10 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
     // A narrow figure has the box of a client in the place of its lanes.
     constexpr double kClientBox = 7.5;
     // A story has the answer below its picture too, so there the box must not cut any command.
-    const double forBox = room - (frame.options.isOfStory ? kAtEase * widths.ample : widths.least);
-    const double box =
-        frame.isFigure() && requestToShow(frame) ? std::min(kClientBox * rows.logs.texts.least, forBox) : 0;
+    const double forBox = room - (frame.options.isOfStory ? widths.ample : widths.least);
+    const bool hasBox =
+        frame.isFigure() && requestToShow(frame) && (!frame.options.isOfStory || facts.messages.empty());
+    const double box = hasBox ? std::min(kClientBox * rows.logs.texts.least, forBox) : 0;
     double lanes = lanesWidth(room - needed, widths, count, layout, frame);
     if (frame.isFigure() && canvas.size.width < kRoomForLabels)
         lanes = lanesBesideRoleWords(lanes, room - needed, widths, facts, logs, layout);
@@ -310,10 +313,15 @@ StageLayout rowsLayout(const StageFacts& facts, const ShownLogs& logs, const Fra
     rows.logs.rows = facts.servers.size();
     rows.seatsKept = std::max(facts.servers.size(), frame.options.room.servers);
     const bool isNarrow = canvas.size.width < kRoomForLabels * rows.logs.texts.unit && !logs.isBoard();
-    divideHeight(rows, std::max(facts.clients.size(), frame.options.room.clients), layout.area);
+    const double allGaps = frame.options.extraRowGap * static_cast<double>(rows.seatsKept);
+    divideHeight(rows, std::max(facts.clients.size(), frame.options.room.clients), layout.area, allGaps);
     const StageSizes& sizes = layout.sizes = sizesInRows(rows.logs, layout.area, isNarrow);
     rows.labels.width = labelsWidth(facts, layout, isNarrow, frame, canvas);
     divideWidth(facts, logs, frame, canvas, layout);
+    // That comes last, so that discs and cells keep their sizes.
+    rows.logs.rowStep += frame.options.extraRowGap;
+    rows.logs.cells.y += frame.options.extraRowGap;
+    rows.logs.cells.height += allGaps - frame.options.extraRowGap;
     for (std::size_t row = 0; row < facts.servers.size(); ++row) {
         const Point center{rows.lanes.right() + 1 + sizes.edge, rows.logs.rowToY(row) + rows.logs.cell.height / 2};
         layout.seats.push_back({facts.servers[row].id, center, sizes.radius, kUpAndRight, {}});

@@ -411,9 +411,7 @@ private:
         const std::string text = "×" + std::to_string(drawn.count);
         const Size size{sketch.measure().width(text, font), font.size};
         std::optional<Point> crowded;
-        for (const Point corner : {Point{1, -1}, Point{-1, -1}, Point{1, 1}, Point{-1, 1}}) {
-            const Point center = drawn.pose.center + Point{corner.x * (layout_.sizes.glyph * 0.5 + size.width / 2 + 1),
-                                                           corner.y * layout_.sizes.glyph * 0.3};
+        for (const Point center : placesOfCount(drawn, size, arrows_, layout_)) {
             const Rect place = around(center, size.width, size.height);
             const bool isFree = layout_.area.grown(6).contains(place) &&
                                 std::none_of(layout_.seats.begin(), layout_.seats.end(), [&](const Seat& seat) {
