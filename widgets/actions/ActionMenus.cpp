@@ -185,7 +185,8 @@ void ActionMenus::fillServer(QMenu& menu, raft::ServerId server) {
     const raft::action::Partition alone{{{server}}};
     if (!isBesideCard_) {
         add(menu, labelOf(alone), raft::refinedPartition(session_.cluster(), alone));
-        menu.addAction(tr("Submit a command to %1…").arg(who), this, [this, server] { emit submitWanted(server); });
+        addEntry(menu, tr("Submit a command to %1…").arg(who), session_.whyNot(raft::action::Submit{{}, server}),
+                 [this, server] { emit submitWanted(server); });
     }
     addReads(*menu.addMenu(tr("Read from %1").arg(who)), host);
     menu.addSeparator();

@@ -183,6 +183,20 @@ TEST_F(CommandTest, AServersMenuOpensTheFieldForIt) {
     EXPECT_EQ(cluster().requests()[0].server, other);
 }
 
+TEST_F(CommandTest, TheMenuOfAStoppedServerSaysWhyItTakesNoCommand) {
+    session().act(raft::action::Stop{1});
+    emit stage().menuWanted(scene::serverId(1), {});
+    auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+    ASSERT_NE(menu, nullptr);
+    const QList<QAction*> entries = menu->actions();
+    const auto entry = std::ranges::find(entries, QString("Submit a command to S1…"), &QAction::text);
+
+    ASSERT_NE(entry, entries.end());
+    EXPECT_FALSE((*entry)->isEnabled());
+    EXPECT_TRUE((*entry)->toolTip().contains("stopped")) << qPrintable((*entry)->toolTip());
+    menu->close();
+}
+
 TEST_F(CommandTest, ANewRunForgetsTheServerThatTheFieldWasOpenedFor) {
     electLeader();
     chooseFromStage(scene::serverId(1), {"Submit a command to S1…"});
