@@ -29092,10 +29092,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Client liest %2=%3 von %1.</translation>
     </message>
     <message>
-        <source>That is out of date.</source>
-        <translation>Das ist veraltet.</translation>
-    </message>
-    <message>
         <source>A client has no result yet, and sends its request again.</source>
         <translation>Ein Client hat noch kein Ergebnis und sendet seine Anfrage noch einmal.</translation>
     </message>
@@ -32946,6 +32942,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Entry %1 is confirmed by %2 of %3 old voters, and %4 of %5 new.</source>
         <translation>Eintrag %1 ist von %2 der %3 alten und %4 der %5 neuen Wähler bestätigt.</translation>
+    </message>
+    <message>
+        <source>That is out of date: %1 was already deleted when the client asked.</source>
+        <translation>Das ist veraltet: %1 war schon gelöscht, als der Client fragte.</translation>
+    </message>
+    <message>
+        <source>%1 take snapshots of their state, and discard their logs up to entry %2.</source>
+        <translation>%1 erstellen Snapshots ihres Zustands und verwerfen ihre Logs bis Eintrag %2.</translation>
+    </message>
+    <message>
+        <source>Failed elections have raised the term of %1.</source>
+        <translation>Gescheiterte Wahlen haben den Term von %1 erhöht.</translation>
     </message>
 </context>
 </TS>

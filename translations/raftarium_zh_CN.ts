@@ -29060,10 +29060,6 @@ Click to go to the event that wrote it.</source>
         <translation>客户端从 %1 读到 %2=%3。</translation>
     </message>
     <message>
-        <source>That is out of date.</source>
-        <translation>这个结果已过时。</translation>
-    </message>
-    <message>
         <source>A client has no result yet, and sends its request again.</source>
         <translation>一个客户端还没有得到结果，于是再次发送请求。</translation>
     </message>
@@ -32914,6 +32910,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Entry %1 is confirmed by %2 of %3 old voters, and %4 of %5 new.</source>
         <translation>条目 %1 已获确认：旧投票成员 %3 个中的 %2 个，新投票成员 %5 个中的 %4 个。</translation>
+    </message>
+    <message>
+        <source>That is out of date: %1 was already deleted when the client asked.</source>
+        <translation>这已过时：客户端查询时，%1 已被删除。</translation>
+    </message>
+    <message>
+        <source>%1 take snapshots of their state, and discard their logs up to entry %2.</source>
+        <translation>%1 为各自的状态生成快照，并丢弃到条目 %2 为止的日志。</translation>
+    </message>
+    <message>
+        <source>Failed elections have raised the term of %1.</source>
+        <translation>失败的选举抬高了 %1 的任期。</translation>
     </message>
 </context>
 </TS>

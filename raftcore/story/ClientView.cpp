@@ -151,6 +151,8 @@ WriteFate ClientView::fateOf(const Traced& write, const Cluster& cluster) {
         return WriteFate::open;
     if (committed.has(write.index))
         return committed.termAt(write.index) == write.term ? WriteFate::committed : WriteFate::lost;
+    if (write.index == committed.baseIndex())
+        return committed.baseTerm() == write.term ? WriteFate::committed : WriteFate::lost;
     // No entry can follow one of a later term.
     const bool isOvertaken = committed.lastIndex() < write.index && committed.lastTerm() > write.term;
     return isOvertaken ? WriteFate::lost : WriteFate::open;

@@ -234,7 +234,9 @@ void Clients::endRead(const Telling& telling, const Request& request, const Late
                          {QT_TRANSLATE_NOOP("text", "That is out of date: %1 was already %2 when the client asked."),
                           {key, valueName(latest.value.value.text())}});
         else if (isStale)
-            addSentences(text, QT_TRANSLATE_NOOP("text", "That is out of date."));
+            addSentences(
+                text, {QT_TRANSLATE_NOOP("text", "That is out of date: %1 was already deleted when the client asked."),
+                       {key}});
         const Log& log = telling.cluster.server(request.server).persistent.log;
         const Log& committed = telling.cluster.committed();
         const bool holdsIt = isStale && telling.cluster.server(request.server).commitIndex < latest.applied &&

@@ -157,10 +157,9 @@ void Followers::observe(const Telling& telling, const std::vector<IndexedEntry>&
         const bool discards = discardedEntries > 0;
         telling.tellOfHost(
             StoryKind::snapshot,
-            discards
-                ? QT_TRANSLATE_NOOP("text", "%1 takes a snapshot of its state, and discards its log up to entry %2.")
-                : QT_TRANSLATE_NOOP("text",
-                                    "%1 takes a snapshot of its state, which stands for its log up to entry %2."),
+            discards ? kTakesSnapshot
+                     : QT_TRANSLATE_NOOP("text",
+                                         "%1 takes a snapshot of its state, which stands for its log up to entry %2."),
             {number(discards ? telling.state().persistent.log.baseIndex() : lastIncluded)});
         if (telling.event.action)
             addSentences(telling.steps.back().text, valuesInSnapshotText(*telling.host));

@@ -7,6 +7,9 @@
 
 namespace raft::story {
 
+inline constexpr const char* kTakesSnapshot =
+    QT_TRANSLATE_NOOP("text", "%1 takes a snapshot of its state, and discards its log up to entry %2.");
+
 class Followers {
 public:
     explicit Followers(const Cluster& start);

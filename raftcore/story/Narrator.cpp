@@ -208,7 +208,7 @@ static ServerSet learnersOf(const Cluster& cluster) {
 /// The attempts of a server that was cut off are told once, so this says where they have led.
 static Text termAtHealingText(const Cluster& cluster) {
     const ServerId leader = knownLeader(cluster);
-    if (leader == 0 || !isPredictable(cluster))
+    if (leader == 0 || !isPredictable(cluster) || cluster.findHost(leader)->paused)
         return {};
     const auto termOf = [&cluster](ServerId id) { return cluster.server(id).persistent.currentTerm; };
     const ServerId ahead = furthestAhead(cluster, leader, MessageKind::appendEntries);

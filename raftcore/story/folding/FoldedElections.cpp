@@ -110,6 +110,12 @@ static void addRefusal(Steps& later, const StoryStep& refusal) {
         addSentences(victory->text, {kWasRefused, {refused->candidate, refused->lacked, refused->term}});
 }
 
+bool endsWithSplitVote(StepRun steps) {
+    const auto last = std::find_if(steps.rbegin(), steps.rend(),
+                                   [](const StoryStep& each) { return each.kind != StoryKind::election; });
+    return last != steps.rend() && last->text.source == kVotesSplit;
+}
+
 Steps withoutAttempts(const Steps& steps) {
     Steps result;
     bool isWonLater = false;
@@ -126,6 +132,9 @@ Steps withoutAttempts(const Steps& steps) {
         const bool failsByHand = step.kind == StoryKind::noWinner && hasTimeoutByHand(StepRun(steps).first(i));
         // It would read as if the chosen server refused the handover.
         if (step.text.source == kOldLeaderRefused && i > 0 && steps[i - 1].text.source == kTakesOver)
+            continue;
+        // Where elections are not the subject, one split vote stands for those that follow it.
+        if (step.text.source == kVotesSplit && !failsByHand && endsWithSplitVote(StepRun(steps).first(i)))
             continue;
         if (!isAttempt || !isWonLater || isByHand || failsByHand)
             result.push_back(step);

@@ -19,6 +19,8 @@ inline constexpr const char* kOnlyNoLongerHears = QT_TRANSLATE_NOOP("text", "%1 
 bool isAboutElections(const Steps& steps);
 /// The later attempts of a refused candidate get no steps, but they explain the term of the winner.
 void tellRepeatedRefusals(Steps& steps);
+/// Whether these steps end with a split vote, or with the next candidacies that nobody has had a hand in.
+bool endsWithSplitVote(StepRun steps);
 /// Leaves out the attempts that led to a leader. Those stay that somebody has caused, or that fail because of a log.
 Steps withoutAttempts(const Steps& steps);
 /// Before several actions, the first election only sets the scene, even if later ones are the subject.

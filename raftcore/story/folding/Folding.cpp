@@ -236,6 +236,22 @@ Steps withReceiversAsOne(const Steps& steps, const char* ofOne, const char* ofSe
     });
 }
 
+/// Servers that take the same snapshot one after the other share a step.
+Steps withSnapshotsAsOne(const Steps& steps, const Cluster& names, const IsPinned& isPinned) {
+    const auto isTaken = [](const StoryStep& step) { return step.text.source == kTakesSnapshot; };
+    const auto continues = [&](StepRun run, const StoryStep& next) {
+        return isTaken(run.back()) && isTaken(next) && next.text.arguments.back() == run.back().text.arguments.back() &&
+               !isPinned(run.back().event);
+    };
+    return mergedRuns(steps, continues, [&names](StepRun run) {
+        StoryStep all = run.back();
+        all.text.source =
+            QT_TRANSLATE_NOOP("text", "%1 take snapshots of their state, and discard their logs up to entry %2.");
+        all.text.arguments.front() = serverNames(serversOf(unionOf(run, Kind::snapshot)), names);
+        return all;
+    });
+}
+
 /// That an entry of an earlier term waits is said once for each leader: by its own step, or else by a catch-up.
 void tellWaitOnce(Steps& steps) {
     const auto isLeader = [](const StoryStep& each) { return each.kind == Kind::leader; };
@@ -301,13 +317,6 @@ bool hasSinceLastLeader(StepRun steps, Kind kind) {
         return each.kind == Kind::leader || each.kind == kind;
     });
     return last != steps.rend() && last->kind == kind;
-}
-
-/// Whether these steps end with a split vote, or with the next candidacies that nobody has had a hand in.
-bool endsWithSplitVote(StepRun steps) {
-    const auto last =
-        std::find_if(steps.rbegin(), steps.rend(), [](const StoryStep& each) { return each.kind != Kind::election; });
-    return last != steps.rend() && last->text.source == kVotesSplit;
 }
 
 /// Whether the server that restarts in the first of these steps is said to learn the commits again, or is read from.
@@ -511,7 +520,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withReceiversAsOne(steps, kRefusesOvertaken, kRefuseOvertaken, end, isPinned);
     steps = withWholeChanges(withoutEarlierMistakes(steps, isPinned), isPinned);
     foldRoutineEndsOfJoint(steps, isPinned);
-    steps = withoutRepeatedChecks(steps, isPinned);
+    steps = withSnapshotsAsOne(withoutRepeatedChecks(steps, isPinned), end, isPinned);
     dropFirstCandidacy(steps, isPinned);
     const bool isSubject = isAboutElections(steps);
     steps = withWholeElections(withShortTexts(isSubject ? steps : withoutAttempts(steps), end), steps, isSubject);

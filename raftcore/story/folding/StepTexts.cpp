@@ -494,10 +494,11 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         if (namesOldLeaders(each) && hasTwoLeaders && stepDownOf(next).empty())
             addSentences(text, each);
     }
-    // That a high term does not win is what the refusal is to show.
+    // That a high term does not win is what the refusal is to show. Its picture has an even higher one.
     if (const auto raised = std::ranges::find(step.text.next, std::string_view(kHasRaisedTerm), &Text::source);
         raised != step.text.next.end() && isRefusedForItsLog(next) && isAlone)
-        addSentences(text, *raised);
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "Failed elections have raised the term of %1."),
+                            {raised->arguments.back()}});
     else if (explainsNext(step, next, isAlone) &&
              std::count(text.next.begin(), text.next.end(), step.text.next.back()) == 0)
         addSentences(text, step.text.next.back());

@@ -34,6 +34,21 @@ protected:
                    {"at": 1403, "do": "read", "key": "lock", "server": 1, "mode": "readIndex"})",
             321, 5, R"({"noOp": true, "readIndex": true})");
     }
+    void actRepairBySnapshot() {
+        act(R"({"at": 300, "do": "partition", "groups": [[3]]}, )" + writeTo(3, 330, "a=old") + ", " +
+                write(800, "a=new") +
+                R"(, {"at": 900, "do": "snapshot", "server": 1}, {"at": 901, "do": "snapshot", "server": 2},
+                   {"at": 1000, "do": "healAll"})",
+            158, 3, R"({"snapshots": {"everyEntries": 0}})");
+    }
+    /// The majority needs several elections after its leader is paused.
+    void actReadOfDeletedKey() {
+        act(write(300, "token=ok") + R"(, {"at": 450, "do": "partition", "groups": [[5]]}, )" +
+                write(550, "del token") +
+                R"(, {"at": 700, "do": "pause", "server": 3},
+                   {"at": 1122, "do": "read", "key": "token", "server": 5, "mode": "local"}, {"at": 1200, "do": "healAll"})",
+            288, 5);
+    }
     /// Where the texts of the figure are that begin with these words.
     std::vector<scene::Rect> placesInFigure(const std::string& words) {
         const PictureLayout layout = layoutOf(*source_, settings_, *formatOf("a.svg"), {source_->moment(1)}, false);
@@ -311,7 +326,39 @@ TEST_F(CombinedScenes, AFigureSaysWhereARefusedCandidateHasItsTermFrom) {
     act(R"({"at": 306.3, "do": "partition", "groups": [[2]]}, )" + write(433, "grade=A") +
             R"(, {"at": 1384.487, "do": "stop", "server": 3}, {"at": 1431, "do": "healAll"}, {"do": "timeout", "server": 2})",
         150);
-    expectEverywhere("Failed elections have raised the term of S2 to 5.");
+    EXPECT_TRUE(has(texts(), "Failed elections have raised the term of S2 to 5."));
+    EXPECT_TRUE(has(texts(StepsFor::figure), "Failed elections have raised the term of S2."));
+}
+
+TEST_F(CombinedScenes, EqualSnapshotsOfTwoServersAreOneStep) {
+    actRepairBySnapshot();
+    expectEverywhere("S1 and S2 take snapshots of their state");
+}
+
+TEST_F(CombinedScenes, AWriteThatASnapshotReplacesIsCalledLost) {
+    actRepairBySnapshot();
+    EXPECT_TRUE(has(wordsOfFigure(), "no answer, and lost"));
+}
+
+TEST_F(CombinedScenes, AStaleReadNamesTheDeletionThatItMisses) {
+    actReadOfDeletedKey();
+    expectEverywhere("token was already deleted when the client asked.");
+}
+
+TEST_F(CombinedScenes, OneSplitVoteStandsForTheNextInASceneOfReads) {
+    actReadOfDeletedKey();
+    EXPECT_TRUE(has(texts(), "The votes of term 2 split"));
+    EXPECT_FALSE(has(texts(StepsFor::figure), "The votes of term 3 split"));
+}
+
+TEST_F(CombinedScenes, APausedLeaderIsNotSaidToLeadAtAHealing) {
+    actReadOfDeletedKey();
+    EXPECT_FALSE(has(textsOfGif(), "S3 still leads"));
+}
+
+TEST_F(CombinedScenes, TheLostRequestsOfALoneServerAreOneArrow) {
+    actReadOfDeletedKey();
+    EXPECT_TRUE(has(wordsOfFigure(), "×4"));
 }
 
 } // namespace raftarium

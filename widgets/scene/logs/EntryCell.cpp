@@ -239,7 +239,7 @@ void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::st
         const double radius = 3.5 + 0.14 * std::min(cell.width, cell.height);
         // It keeps clear of the term, and of the rings that a configuration has in its right corner.
         const double aside = std::max(cell.width / 2 - 0.8 * radius, 0.35 * fonts.term + radius);
-        drawEntrySign(sketch, {cell.center().x + (entry.isConfiguration ? -aside : aside), cell.top() + radius / 4},
+        drawEntrySign(sketch, {cell.center().x + (entry.isConfiguration ? -aside : aside), cell.top() - radius / 5},
                       radius, entry.sign);
     }
 }

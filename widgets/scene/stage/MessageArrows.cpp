@@ -159,9 +159,17 @@ std::vector<DrawnArrow> withLossesAsOne(const std::vector<DrawnArrow>& arrows, c
         if (same == fewer.end())
             fewer.push_back(arrow);
         else
-            ++same->count;
+            same->count += arrow.count;
     }
     return fewer;
+}
+
+/// Whether a partition stops a message before it passes another row.
+bool endsInOwnRow(const DrawnArrow& arrow, const StageFacts& facts, const StageLayout& layout) {
+    if (!arrow.fact->isLost || facts.sideOf(arrow.fact->from) == facts.sideOf(arrow.fact->to))
+        return false;
+    const Point end = beginningOf(arrow.line, lengthUntilLost(arrow.line, *arrow.fact, facts, layout)).back();
+    return std::abs(end.y - arrow.line.front().y) < layout.rows->logs.rowStep;
 }
 
 } // namespace
@@ -179,6 +187,12 @@ std::vector<DrawnArrow> arrowsOf(const StageFacts& facts, const StageLayout& lay
         if (arrows.front().laneStep < kLeastLaneStep * layout.sizes.glyph) {
             arrows = withLossesAsOne(arrows, facts);
             spreadArrows(arrows, layout);
+        }
+        if (std::ranges::all_of(arrows, [&](const DrawnArrow& each) { return endsInOwnRow(each, facts, layout); })) {
+            // They have no upright part for their symbols, so the longest one stands for all.
+            std::ranges::stable_sort(
+                arrows, {}, [](const DrawnArrow& each) { return std::ranges::min(each.line, {}, &Point::x).x; });
+            arrows = withLossesAsOne(arrows, facts);
         }
     }
     for (DrawnArrow& each : arrows) {
@@ -230,13 +244,18 @@ std::vector<DrawnMessage> placeOnArrows(const std::vector<DrawnArrow>& arrows, c
         // Its place tells whether it has arrived.
         if (arrow.fact->isDelayed)
             std::ranges::sort(parts, {}, [&arrow](double part) { return std::abs(part - arrow.fact->part); });
-        tries.reserve(parts.size() + 1);
+        tries.reserve(parts.size() + 2);
         for (const double part : parts)
             tries.push_back(glyphOnArrow(arrow, part * lengthOfArrow(arrow.line), layout));
         // A lane that ends at the partition next to its sender has no upright part to speak of.
         if (layout.rows && arrow.fact->isLost) {
-            DrawnMessage& atCorner = tries.emplace_back(glyphOnArrow(arrow, lengthOfArrow(arrow.line), layout));
-            atCorner.pose.center.y = arrow.line.front().y;
+            DrawnMessage level = glyphOnArrow(arrow, lengthOfArrow(arrow.line), layout);
+            for (const double part : {1.0, 0.6}) {
+                level.pose.center = between(arrow.line.front(), {arrow.line.back().x, arrow.line.front().y}, part);
+                if (!layout.rows->foot.empty())
+                    level.pose.center.y = std::min(level.pose.center.y, layout.rows->foot.y - level.reach - 0.5);
+                tries.push_back(level);
+            }
         }
         if (const auto free = std::find_if(tries.begin(), tries.end(), isFree); free != tries.end())
             placed.push_back(*free);

@@ -357,12 +357,9 @@ private:
         if (rows_.indexes.width > 0 || !badgesOf(fact, canvas_.words).empty() ||
             (request && request->server == fact.id))
             return;
-        // A learner's log can be much shorter than the others.
-        const raft::Index last =
-            fact.membership == Membership::learner
-                ? std::max(frame_.cluster.server(fact.id).persistent.log.lastIndex(), geometry_.folded)
-                : geometry_.columns;
-        const double left = (last > 0 ? geometry_.indexToX(last + 1) : geometry_.cells.x) + 2;
+        // The log of a learner or a candidate can be much shorter than the others.
+        const bool isAtOwnLog = fact.membership == Membership::learner || fact.role == RoleFact::candidate;
+        const double left = (isAtOwnLog || geometry_.columns == 0 ? endOfLog(fact.id) : endOfLogs()) + 2;
         const double room = canvas_.size.width - left;
         const Font strong{plain_.size, Weight::bold};
         const bool isRoleObvious =
