@@ -32600,14 +32600,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die langsame Platte von %1 war mit dem Schreiben noch nicht fertig.</translation>
     </message>
     <message>
-        <source>%1 has got %2, but may confirm that only once its slow disk has stored it.</source>
-        <translation>%1 hat %2 bekommen, darf das aber erst bestätigen, wenn seine langsame Platte es gespeichert hat.</translation>
-    </message>
-    <message>
-        <source>%1 have got %2, but may confirm that only once their slow disks have stored it.</source>
-        <translation>%1 haben %2 bekommen, dürfen das aber erst bestätigen, wenn ihre langsamen Platten es gespeichert haben.</translation>
-    </message>
-    <message>
         <source>So the commit has to wait.</source>
         <translation>Also muss der Commit warten.</translation>
     </message>
@@ -32952,8 +32944,28 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 erstellen Snapshots ihres Zustands und verwerfen ihre Logs bis Eintrag %2.</translation>
     </message>
     <message>
-        <source>Failed elections have raised the term of %1.</source>
-        <translation>Gescheiterte Wahlen haben den Term von %1 erhöht.</translation>
+        <source>That took %1 ms, and the write before it %2 ms.</source>
+        <translation>Das dauerte %1 ms, der Schreibzugriff davor %2 ms.</translation>
+    </message>
+    <message>
+        <source>%1 has got %2, but its slow disk must store it before %1 may confirm it.</source>
+        <translation>%1 hat %2 erhalten, darf das aber erst bestätigen, wenn seine langsame Platte es gespeichert hat.</translation>
+    </message>
+    <message>
+        <source>%1 have got %2, but their slow disks must store it before they may confirm it.</source>
+        <translation>%1 haben %2 erhalten, dürfen das aber erst bestätigen, wenn ihre langsamen Platten es gespeichert haben.</translation>
+    </message>
+    <message>
+        <source>The high term of %1 spreads, but earns no vote.</source>
+        <translation>Der hohe Term von %1 verbreitet sich, bringt aber keine Stimme.</translation>
+    </message>
+    <message>
+        <source>%1 has asked in vain, and so learnt of term %2.</source>
+        <translation>%1 hat vergeblich gefragt und so von Term %2 erfahren.</translation>
+    </message>
+    <message>
+        <source>Another attempt by %1 has failed.</source>
+        <translation>Ein weiterer Versuch von %1 ist gescheitert.</translation>
     </message>
 </context>
 </TS>

@@ -32568,14 +32568,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 的慢速磁盘还没有写完。</translation>
     </message>
     <message>
-        <source>%1 has got %2, but may confirm that only once its slow disk has stored it.</source>
-        <translation>%1 已收到 %2，但要等它的慢速磁盘存好之后才能确认。</translation>
-    </message>
-    <message>
-        <source>%1 have got %2, but may confirm that only once their slow disks have stored it.</source>
-        <translation>%1 已收到 %2，但要等它们的慢速磁盘存好之后才能确认。</translation>
-    </message>
-    <message>
         <source>So the commit has to wait.</source>
         <translation>所以提交只能等待。</translation>
     </message>
@@ -32920,8 +32912,28 @@ Click to go to the event that wrote it.</source>
         <translation>%1 为各自的状态生成快照，并丢弃到条目 %2 为止的日志。</translation>
     </message>
     <message>
-        <source>Failed elections have raised the term of %1.</source>
-        <translation>失败的选举抬高了 %1 的任期。</translation>
+        <source>That took %1 ms, and the write before it %2 ms.</source>
+        <translation>这次用了 %1 ms，上一次写入用了 %2 ms。</translation>
+    </message>
+    <message>
+        <source>%1 has got %2, but its slow disk must store it before %1 may confirm it.</source>
+        <translation>%1 已收到 %2，但要等它的慢速磁盘写完才能确认。</translation>
+    </message>
+    <message>
+        <source>%1 have got %2, but their slow disks must store it before they may confirm it.</source>
+        <translation>%1 已收到 %2，但要等它们的慢速磁盘写完才能确认。</translation>
+    </message>
+    <message>
+        <source>The high term of %1 spreads, but earns no vote.</source>
+        <translation>%1 的高任期会传播开，但换不来选票。</translation>
+    </message>
+    <message>
+        <source>%1 has asked in vain, and so learnt of term %2.</source>
+        <translation>%1 请求投票未果，由此得知任期 %2。</translation>
+    </message>
+    <message>
+        <source>Another attempt by %1 has failed.</source>
+        <translation>%1 的又一次尝试失败了。</translation>
     </message>
 </context>
 </TS>

@@ -547,11 +547,12 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
         text = {QT_TRANSLATE_NOOP("text", "%1 is committed twice."), {commandNames({commands.front()})}};
     else if (const Text duplicates = duplicatesText(commands); !duplicates.empty())
         addSentences(text, duplicates);
+    const Time took = since != kNever && commands.size() == 1 ? telling.event.record.time - since : 0;
+    const Time tookBefore = std::exchange(took_, took);
     if (hasOldEntries && telling.isSound && !isTwice) {
         addSentences(text, roleOfOwnTerm(telling));
-    } else if (constexpr Time kMillisecond = 1'000; isTimed_ && since != kNever && commands.size() == 1) {
-        addSentences(text, {QT_TRANSLATE_NOOP("text", "That took %1 ms."),
-                            {number((telling.event.record.time - since + kMillisecond / 2) / kMillisecond)}});
+    } else if (isTimed_ && took > 0) {
+        addSentences(text, durationText(took, tookBefore));
         const Text ofDisks = roleOfSlowDisks(telling, commands.front());
         addSentences(text, ofDisks.empty() ? roleOfSlowLinks(telling) : ofDisks);
     }

@@ -80,6 +80,8 @@ private:
     std::map<Key, Open> done_;
     /// True once somebody has set a latency or slowed a disk, so that it matters how long a commit takes.
     bool isTimed_ = false;
+    /// How long the last commit took, if it was that of one command; 0 otherwise.
+    Time took_ = 0;
     bool isLoneVoterTold_ = false;
     /// By the server's number.
     std::vector<LogSeen> logs_;

@@ -11,6 +11,8 @@ inline constexpr const char* kSwapSucceeds = QT_TRANSLATE_NOOP("text", "%1 succe
 inline constexpr const char* kOwnTermCommits =
     QT_TRANSLATE_NOOP("text", "A majority holds an entry of the leader's own term, and that commits all before it.");
 
+/// How long a commit has taken. It is compared with the one before, unless that is 0 or much the same.
+Text durationText(Time took, Time before);
 /// Says whether the commit of this event has waited for a slow disk. Empty if no disk is slow.
 Text roleOfSlowDisks(const Telling& telling, const IndexedEntry& command);
 /// The same for a slow link of the leader.

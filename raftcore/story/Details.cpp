@@ -119,8 +119,8 @@ Text diskWaitText(const Telling& telling) {
         return {};
     Text text = counted(
         writing.size(),
-        QT_TRANSLATE_NOOP("text", "%1 has got %2, but may confirm that only once its slow disk has stored it."),
-        QT_TRANSLATE_NOOP("text", "%1 have got %2, but may confirm that only once their slow disks have stored it."),
+        QT_TRANSLATE_NOOP("text", "%1 has got %2, but its slow disk must store it before %1 may confirm it."),
+        QT_TRANSLATE_NOOP("text", "%1 have got %2, but their slow disks must store it before they may confirm it."),
         {serverNames(writing, cluster), commandNames({commands.back()})});
     addSentences(text, QT_TRANSLATE_NOOP("text", "So the commit has to wait."));
     return text;

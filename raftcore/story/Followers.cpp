@@ -406,10 +406,9 @@ void Followers::checkCaughtUp(const Telling& telling) {
         return;
     Text text(telling.reason(Reason::snapshotInstalled)
                   ? QT_TRANSLATE_NOOP("text", "%1 installs the snapshot, and has caught up.")
-              : repair.hasSnapshot
-                  ? QT_TRANSLATE_NOOP("text", "%1 has caught up, from a snapshot and the entries after it.")
-              : got.empty() ? QT_TRANSLATE_NOOP("text", "%1 has caught up.")
-                            : kHasCaughtUp,
+              : repair.hasSnapshot ? kCaughtUpAfterSnapshot
+              : got.empty()        ? QT_TRANSLATE_NOOP("text", "%1 has caught up.")
+                                   : kHasCaughtUp,
               {telling.name(),
                commandNamesBeside(got, repair.deleted.empty() ? earlierTriesOf(got, telling.state().persistent.log)
                                                               : repair.deleted)});

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/story/LogValues.h"
 
+#include "raftcore/simulation/actions/Actions.h"
+
 namespace raft {
 
 std::optional<Store> storeAfter(const Log& log, Index last) {
@@ -32,6 +34,22 @@ std::string deletedKey(const Log& log, Index last) {
             return shortened(printable(command->key), 24);
     }
     return {};
+}
+
+bool needsValues(const BranchHistory& history, EventIndex from, EventIndex to) {
+    bool hasSnapshot = false;
+    int changes = 0;
+    for (const PlacedAction& each : history.actions()) {
+        if (each.event < from || each.event >= to)
+            continue;
+        const auto* submit = each.action.as<action::Submit>();
+        if (each.action.is<action::Read>() || (submit && (submit->command.kind == CommandKind::compareAndSet ||
+                                                          submit->command.kind == CommandKind::del)))
+            return true;
+        hasSnapshot = hasSnapshot || each.action.is<action::TakeSnapshot>();
+        changes += each.action.is<action::ChangeConfiguration, action::AddServer, action::RemoveServer>() ? 1 : 0;
+    }
+    return hasSnapshot && changes < 2;
 }
 
 } // namespace raft

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/history/BranchHistory.h"
 #include "raftcore/simulation/Cluster.h"
 
 #include <optional>
@@ -16,5 +17,9 @@ bool isFailedSwap(const Log& log, Index index);
 /// A key that one of the last entries up to `last` has deleted, and that has no value after them. Empty if there is
 /// none, or if that is not known.
 std::string deletedKey(const Log& log, Index last);
+
+/// Whether the actions between these event counts are understood only beside each server's value. Beside several
+/// changes of members, whose entries need the room, a snapshot is no reason.
+bool needsValues(const BranchHistory& history, EventIndex from, EventIndex to);
 
 } // namespace raft

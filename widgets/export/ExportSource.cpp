@@ -4,6 +4,7 @@
 #include "raftcore/simulation/actions/ClientActions.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
+#include "raftcore/story/LogValues.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/StoryBook.h"
@@ -406,15 +407,7 @@ scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usu
 /// Whether the story tells of a read, a compare-and-set, a snapshot, or a state that a restart builds again. These are
 /// understood only beside the value that each server has.
 bool ExportSource::isAboutValues() const {
-    const auto needsValues = [this](const raft::PlacedAction& each) {
-        const auto* submit = each.action.as<raft::action::Submit>();
-        return each.event >= from_ && each.event < to_ &&
-               (each.action.is<raft::action::Read, raft::action::TakeSnapshot>() ||
-                (submit && (submit->command.kind == raft::CommandKind::compareAndSet ||
-                            submit->command.kind == raft::CommandKind::del)));
-    };
-    return isAboutApplyingAgain_ ||
-           (tellsOwnStory() && std::ranges::any_of(timeline_.history(branch_).actions(), needsValues));
+    return isAboutApplyingAgain_ || (tellsOwnStory() && raft::needsValues(timeline_.history(branch_), from_, to_));
 }
 
 scene::SlideSurvey ExportSource::survey() const {

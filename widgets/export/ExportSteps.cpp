@@ -9,6 +9,7 @@
 #include "raftcore/story/Standing.h"
 #include "raftcore/story/StoryBook.h"
 #include "raftcore/story/folding/FoldedActions.h"
+#include "raftcore/story/folding/FoldedElections.h"
 #include "raftcore/story/folding/Folding.h"
 #include "raftcore/story/folding/Shortening.h"
 #include "raftcore/story/folding/StepTexts.h"
@@ -271,7 +272,11 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
     // Otherwise a follower would turn into a candidate of a later term without a word.
     if (step.kind == raft::StoryKind::noMajority) {
         raft::Text failure = raft::shortFailureOf(step);
-        if (raft::story::says(step.text, raft::story::kRaisesTerm) && raft::unseatsLeader(story, step))
+        const auto needsHighTerm = [](const raft::StoryStep& each) {
+            return raft::story::says(each.text, raft::story::kTermIsUseless);
+        };
+        if (raft::story::says(step.text, raft::story::kRaisesTerm) &&
+            (raft::unseatsLeader(story, step) || std::ranges::any_of(story, needsHighTerm)))
             raft::addSentences(failure, raft::story::kRaisesTerm);
         parts.shortest = words.say(failure);
     }

@@ -3,6 +3,7 @@
 
 #include "raftcore/story/Elections.h"
 #include "raftcore/story/Names.h"
+#include "raftcore/story/Standing.h"
 #include "raftcore/story/folding/StepTexts.h"
 
 #include <algorithm>
@@ -86,6 +87,19 @@ void tellRepeatedRefusals(Steps& steps) {
         if (end != steps.end() && end->kind == StoryKind::leader && end->servers.front() != refused &&
             std::any_of(std::next(step), end, triesAgain))
             addSentences(step->text, kFailsAgain);
+    }
+}
+
+void tellUselessTerms(Steps& steps) {
+    std::string raised;
+    for (StoryStep& step : steps) {
+        if (const auto aside = std::ranges::find(step.text.next, std::string_view(kHasRaisedTerm), &Text::source);
+            aside != step.text.next.end())
+            raised = aside->arguments.back();
+        else if (step.kind == StoryKind::leader)
+            raised.clear();
+        else if (const std::optional<Refused> refused = refusedIn(step); refused && refused->candidate == raised)
+            addSentences(step.text, {kTermIsUseless, {std::exchange(raised, {})}});
     }
 }
 

@@ -11,12 +11,16 @@ namespace raft::story {
 
 inline constexpr const char* kAsksAgain = QT_TRANSLATE_NOOP("text", "%1 tries again, in term %2.");
 inline constexpr const char* kFailsAgain = QT_TRANSLATE_NOOP("text", "Its next attempt fails too.");
+inline constexpr const char* kTermIsUseless =
+    QT_TRANSLATE_NOOP("text", "The high term of %1 spreads, but earns no vote.");
 inline constexpr const char* kWasRefused =
     QT_TRANSLATE_NOOP("text", "Before that, %1 has lost term %3, because it lacks %2.");
 inline constexpr const char* kOnlyNoLongerHears = QT_TRANSLATE_NOOP("text", "%1 no longer hears its leader.");
 
 /// True if a story has few elections, and nothing else happens.
 bool isAboutElections(const Steps& steps);
+/// People expect a server to win whose term has run ahead of the others.
+void tellUselessTerms(Steps& steps);
 /// The later attempts of a refused candidate get no steps, but they explain the term of the winner.
 void tellRepeatedRefusals(Steps& steps);
 /// Whether these steps end with a split vote, or with the next candidacies that nobody has had a hand in.

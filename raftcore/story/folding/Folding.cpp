@@ -289,15 +289,19 @@ bool isStraggler(const StoryStep& step, const Steps& told) {
            before->kind == Kind::caughtUp;
 }
 
-/// Leaves out the parts of a repair that another step covers: a late message before the catch-up that names the same
-/// entries, and a straggler.
+/// Leaves out the parts of a repair that another step covers: a late message or a snapshot before the catch-up that
+/// names it, and a straggler.
 Steps withoutRepeatedRepairs(const Steps& steps, const IsPinned& isPinned) {
+    // Where members change, a snapshot is only one of many phases.
+    const bool hasChange = std::ranges::contains(steps, Kind::configuration, &StoryStep::kind);
     Steps result;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         const StoryStep& step = steps[i];
         const StoryStep* next = i + 1 < steps.size() ? &steps[i + 1] : nullptr;
         const bool isCovered =
-            next && step.text.source == kLastMessage && next->kind == Kind::caughtUp && next->servers == step.servers;
+            next && next->servers == step.servers &&
+            ((step.text.source == kLastMessage && next->kind == Kind::caughtUp) ||
+             (hasChange && step.text.source == kInstallsSnapshot && next->text.source == kCaughtUpAfterSnapshot));
         // All that it still lacked was the entry of a change. Its commands were needed for the commit before.
         const bool isOfChange = step.text.source == kHasCaughtUp && step.text.next.empty() && next &&
                                 (next->text.source == kChangeCommitted || next->text.source == kEndsJoint) && i > 0 &&
@@ -503,6 +507,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     keepFewBlockades(steps);
     awaitCopies(steps, isPinned);
     answerAtCommit(steps);
+    tellUselessTerms(steps);
     tellRepeatedRefusals(steps);
     const auto isMinor = [](const StoryStep& each) { return each.isMinor; };
     if (!std::all_of(steps.begin(), steps.end(), isMinor))

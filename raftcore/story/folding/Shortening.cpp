@@ -365,6 +365,20 @@ static Steps withShorterLongestText(const Steps& shown, const Steps& all, const 
     return best;
 }
 
+/// Where each step is the cause of the next, the last would have to go. Rather than that, the next text names an
+/// earlier one. `taken` counts the steps that each text names already.
+static std::optional<std::size_t> leastNeededPicture(const Steps& steps, const std::vector<std::size_t>& taken,
+                                                     const std::set<EventIndex>& kept) {
+    const auto costOf = [&](std::size_t i) { return std::pair(taken[i] + taken[i + 1], importanceOf(steps[i])); };
+    std::optional<std::size_t> least;
+    for (std::size_t i = 0; i + 1 < steps.size(); ++i) {
+        if (!kept.contains(steps[i].event) && !shortestTextOf(steps[i]).empty() &&
+            (!least || costOf(i) < costOf(*least)))
+            least = i;
+    }
+    return least;
+}
+
 void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept) {
     const Steps all = steps;
     // With more, a text is about another picture than its own.
@@ -393,6 +407,8 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
         }
         if (least)
             joinedTo.insert(steps[next + 1].event);
+        else if (next + 1 == steps.size())
+            next = leastNeededPicture(steps, taken, kept).value_or(next);
         taken[next + 1] += taken[next] + 1;
         taken.erase(taken.begin() + static_cast<std::ptrdiff_t>(next));
         steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(next));

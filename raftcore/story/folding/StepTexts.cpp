@@ -227,7 +227,8 @@ static Text shortRefusalOf(const StoryStep& step) {
                                     ? QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so cannot win term %3.")
                                     : QT_TRANSLATE_NOOP("text", "%1 lacks %2, and so cannot win."),
                                 each.arguments});
-        else if (each.source == kEndsInOlderTerm || (each.source == kHasOlderTerm && !says(step.text, kLacks)))
+        else if (each.source == kEndsInOlderTerm || each.source == kTermIsUseless ||
+                 (each.source == kHasOlderTerm && !says(step.text, kLacks)))
             addSentences(text, each);
     }
     return text;
@@ -494,13 +495,10 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         if (namesOldLeaders(each) && hasTwoLeaders && stepDownOf(next).empty())
             addSentences(text, each);
     }
-    // That a high term does not win is what the refusal is to show. Its picture has an even higher one.
-    if (const auto raised = std::ranges::find(step.text.next, std::string_view(kHasRaisedTerm), &Text::source);
-        raised != step.text.next.end() && isRefusedForItsLog(next) && isAlone)
-        addSentences(text, {QT_TRANSLATE_NOOP("text", "Failed elections have raised the term of %1."),
-                            {raised->arguments.back()}});
-    else if (explainsNext(step, next, isAlone) &&
-             std::count(text.next.begin(), text.next.end(), step.text.next.back()) == 0)
+    // The refusal has more to say than that a majority is back.
+    if (says(step.text, kHasRaisedTerm) && says(next.text, kTermIsUseless))
+        return text;
+    if (explainsNext(step, next, isAlone) && std::count(text.next.begin(), text.next.end(), step.text.next.back()) == 0)
         addSentences(text, step.text.next.back());
     // The next sentence is about that election.
     if (!text.next.empty() && text.next.back().source == kNoLongerHears)

@@ -322,12 +322,12 @@ TEST_F(CombinedScenes, NoMessageIsLeftWhileALeaderStepsDownFromItsQueue) {
         EXPECT_NE(message.shape, scene::MessageShape::appendEntries);
 }
 
-TEST_F(CombinedScenes, AFigureSaysWhereARefusedCandidateHasItsTermFrom) {
+TEST_F(CombinedScenes, ARefusalSaysThatAHighTermIsOfNoUse) {
     act(R"({"at": 306.3, "do": "partition", "groups": [[2]]}, )" + write(433, "grade=A") +
             R"(, {"at": 1384.487, "do": "stop", "server": 3}, {"at": 1431, "do": "healAll"}, {"do": "timeout", "server": 2})",
         150);
     EXPECT_TRUE(has(texts(), "Failed elections have raised the term of S2 to 5."));
-    EXPECT_TRUE(has(texts(StepsFor::figure), "Failed elections have raised the term of S2."));
+    expectEverywhere("The high term of S2 spreads, but earns no vote.");
 }
 
 TEST_F(CombinedScenes, EqualSnapshotsOfTwoServersAreOneStep) {
@@ -359,6 +359,58 @@ TEST_F(CombinedScenes, APausedLeaderIsNotSaidToLeadAtAHealing) {
 TEST_F(CombinedScenes, TheLostRequestsOfALoneServerAreOneArrow) {
     actReadOfDeletedKey();
     EXPECT_TRUE(has(wordsOfFigure(), "×4"));
+}
+
+TEST_F(CombinedScenes, AFullFigureStillEndsOnTheLastWrite) {
+    act(R"({"at": 282, "do": "stop", "server": 4}, {"at": 351, "do": "stop", "server": 5},
+           {"at": 465, "do": "removeServer", "server": 5}, {"at": 637, "do": "removeServer", "server": 4},
+           {"at": 832, "do": "stop", "server": 3}, )" +
+            write(1359, "exam=5"),
+        187, 5, R"({"jointConsensus": true})");
+    EXPECT_TRUE(texts(StepsFor::figure).back().contains("exam=5"));
+    expectEverywhere("S4 and S5 go down.");
+}
+
+TEST_F(CombinedScenes, ValuesLeaveTheirRoomToSeveralChangesOfMembers) {
+    act(write(342, "quota=5") + R"(, {"at": 486, "do": "stop", "server": 1}, )" + write(650, "quota=8") +
+            R"(, {"at": 810, "do": "snapshot", "server": 3}, {"at": 954, "do": "addServer", "server": 4},
+               {"at": 1348, "do": "removeServer", "server": 1})",
+        204, 3, R"({"jointConsensus": true, "snapshots": {"everyEntries": 0, "chunkBytes": 1000}})");
+    EXPECT_FALSE(has(wordsOfFigure(), "…"));
+    EXPECT_TRUE(std::ranges::contains(wordsOfFigure(), "learn") || std::ranges::contains(wordsOfFigure(), "learner"));
+    EXPECT_TRUE(has(texts(), "S4 has caught up, from a snapshot"));
+    EXPECT_FALSE(has(texts(), "still lacks what came after it"));
+}
+
+TEST_F(CombinedScenes, AVideoSaysHowAServerHasLearntOfATerm) {
+    act(write(590, "room=12") + R"(, {"at": 693.536, "do": "partition", "groups": [[1]]}, )" + write(777, "room=47") +
+            R"(, {"at": 1436.73, "do": "stop", "server": 3}, {"at": 1483.212, "do": "healAll"})",
+        170);
+    EXPECT_TRUE(has(textsOfGif(), "S2 has asked in vain, and so learnt of term 5."))
+        << raft::listOf(textsOfGif(), "\n");
+    EXPECT_TRUE(has(textsOfGif(), "Each new attempt raises its term."));
+}
+
+TEST_F(CombinedScenes, ALocalReadIsSeenWithoutMessages) {
+    act(write(300, "plan=free") + R"(, {"at": 400, "do": "pause", "server": 3}, )" + write(900, "plan=pro") +
+            R"(, {"at": 1000, "do": "resume", "server": 3}, {"do": "read", "key": "plan", "server": 3, "mode": "local"})",
+        190, 5);
+    const scene::VideoScript video = gif();
+    std::size_t seen = 0;
+    for (std::size_t i = 0; i < video.frames.size(); ++i) {
+        if (!video.texts.at(video.frames[i].text - 1).main.contains("A client reads"))
+            continue;
+        ++seen;
+        EXPECT_TRUE(factsOf(video, i).messages.empty()) << i;
+    }
+    EXPECT_GT(seen, 0U);
+}
+
+TEST_F(CombinedScenes, ASlowWriteIsComparedWithTheOneBefore) {
+    act(R"({"at": 434, "do": "stop", "server": 1}, )" + write(640, "cart=1") +
+            R"(, {"at": 936, "do": "disk", "server": 2, "state": "slow"}, )" + write(1093, "cart=2"),
+        170, 4);
+    expectEverywhere("ms, and the write before it ");
 }
 
 } // namespace raftarium

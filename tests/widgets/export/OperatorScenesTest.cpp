@@ -179,7 +179,7 @@ TEST_F(OperatorScenes, ACandidateThatIsRefusedTwiceIsSaidToBe) {
            {"do": "timeout", "server": 1})",
         70);
     EXPECT_TRUE(stepWith("gets no vote").text.ends_with("Its next attempt fails too.")) << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(has(textsOfGif(), "An attempt by S1 has failed. S2 asks for votes in term 4."))
+    EXPECT_TRUE(has(textsOfGif(), "Another attempt by S1 has failed. S2 asks for votes in term 4."))
         << raft::listOf(textsOfGif(), "\n");
 }
 

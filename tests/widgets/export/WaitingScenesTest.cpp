@@ -60,7 +60,7 @@ TEST_F(WaitingScenes, AnEntryIsMarkedUntilItsSlowDiskHasStoredIt) {
 
 TEST_F(WaitingScenes, OnlyACommitThatNeedsASlowDiskIsSaidToWait) {
     actSlowDisks();
-    expectEverywhere("S1 and S2 have got x=3, but may confirm that only once their slow disks have stored it.");
+    expectEverywhere("S1 and S2 have got x=3, but their slow disks must store it before they may confirm it.");
     EXPECT_FALSE(has(texts(), "got x=2"));
 }
 

@@ -203,8 +203,9 @@ static void writeCell(Sketch& sketch, const Rect& cell, raft::Term number, std::
 /// A configuration has a ring for each set of voters, on its upper edge.
 static void drawConfigurationSign(Sketch& sketch, const Rect& cell, bool isJoint) {
     const double radius = 2 + std::min(cell.width, cell.height) * 0.07;
-    // In a narrow cell, the term is right below the rings.
-    const Point corner{cell.right() - radius - 1, cell.top() + (cell.width < 9 * radius ? -radius / 3 : radius / 2)};
+    // In a narrow or low cell, the text is right below the rings.
+    const bool isTight = cell.width < 9 * radius || cell.height < 7 * radius;
+    const Point corner{cell.right() - radius - 1, cell.top() + (isTight ? -radius / 3 : radius / 2)};
     const Stroke rim{sketch.theme().ink, 1.4, {}};
     if (isJoint)
         sketch.disc(corner - Point{1.3 * radius, 0}, radius, sketch.theme().stage, rim);

@@ -9,6 +9,7 @@
 #include "widgets/scene/sheet/FigureArrows.h"
 #include "widgets/scene/sheet/SheetLogs.h"
 #include "widgets/scene/sheet/SheetParts.h"
+#include "widgets/scene/sheet/VideoNews.h"
 #include "widgets/scene/stage/MessageKey.h"
 #include "widgets/scene/words/Describe.h"
 #include "widgets/scene/words/ThingNames.h"
@@ -261,9 +262,12 @@ void SheetMaker::leaveOut(Frame& frame) const {
     }
     if (state_.hidden == nullptr)
         return;
-    const auto isHidden = [this](const raft::InFlight& flight) {
+    // A message that waits at the server would be taken for the request, and leave no room for its client.
+    const bool hidesAll =
+        state_.hidesMessages || (frame.options.isOfStory && endsWithInstantAnswer(timeline_.history(), events));
+    const auto isHidden = [&](const raft::InFlight& flight) {
         return !flight.message->isClients() &&
-               (state_.hidesMessages || state_.hidden->contains({flight.cause, flight.message->to}));
+               (hidesAll || state_.hidden->contains({flight.cause, flight.message->to}));
     };
     const bool isAfterStepDown =
         events > 0 && (timeline_.history().record(events - 1).marks & raft::mark::kStepDown) != 0;

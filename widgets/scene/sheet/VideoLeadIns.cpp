@@ -179,24 +179,38 @@ static std::optional<raft::EventIndex> preVoteBefore(const raft::BranchHistory& 
 }
 
 /// The elections from `from` on, before `end`, that have reached the others and had no winner. A video can pass over
-/// them, and the terms that they raise would change without a cause. One for a term that is over raises none.
+/// them, and the terms that they raise would change without a cause. One for a term that is over raises only
+/// its candidate's.
 static raft::Text textOfFailedAttempts(const raft::BranchHistory& history, raft::EventIndex from,
                                        raft::EventIndex end) {
     raft::ServerSet candidates;
+    raft::Text overtaken;
+    const raft::Cluster now = history.stateAfter(end);
     for (auto each = history.previous(end, {raft::mark::kElection});
          each && *each >= std::max(from, end - std::min(end, kFarthest));
          each = history.previous(*each, {raft::mark::kElection})) {
         const raft::ServerId id = history.record(*each).server;
-        if (const raft::Cluster then = history.stateAfter(*each + 1);
-            then.findHost(id) && raft::story::reachesMajority(then, id, raft::MessageKind::requestVote) &&
-            !raft::story::isOvertaken(then, then.server(id)))
+        const raft::Cluster then = history.stateAfter(*each + 1);
+        if (!then.findHost(id) || !raft::story::reachesMajority(then, id, raft::MessageKind::requestVote))
+            continue;
+        if (!raft::story::isOvertaken(then, then.server(id)))
             candidates.insert(id);
+        else if (const raft::Term term = now.server(id).persistent.currentTerm;
+                 term > then.server(id).persistent.currentTerm)
+            overtaken = {QT_TRANSLATE_NOOP("text", "%1 has asked in vain, and so learnt of term %2."),
+                         {now.nameOf(id), raft::number(term)}};
     }
     if (candidates.empty())
-        return {};
-    return raft::story::counted(candidates.size(), QT_TRANSLATE_NOOP("text", "An attempt by %1 has failed."),
+        return overtaken;
+    // The text before has told of its first attempt.
+    const raft::Cluster before = history.stateAfter(from);
+    const bool isAnother =
+        before.findHost(*candidates.begin()) && before.server(*candidates.begin()).role == raft::Role::candidate;
+    return raft::story::counted(candidates.size(),
+                                isAnother ? QT_TRANSLATE_NOOP("text", "Another attempt by %1 has failed.")
+                                          : QT_TRANSLATE_NOOP("text", "An attempt by %1 has failed."),
                                 QT_TRANSLATE_NOOP("text", "Attempts by %1 have failed."),
-                                {raft::story::serverNames(candidates, history.stateAfter(end))});
+                                {raft::story::serverNames(candidates, now)});
 }
 
 /// Tells the first round and the last. The first is an aside, unless it makes a leader step down.

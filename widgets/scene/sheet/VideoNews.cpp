@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/sheet/VideoNews.h"
 
+#include "raftcore/simulation/actions/ClientActions.h"
+
 #include <algorithm>
 #include <tuple>
 
@@ -13,6 +15,12 @@ std::vector<News>::const_iterator firstNewsFrom(const std::vector<News>& news, r
 MessageWay wayOf(const raft::EventRecord& record) {
     const bool isMessage = record.kind == raft::EventKind::deliver || record.kind == raft::EventKind::lose;
     return {isMessage ? record.cause : raft::kNoEvent, record.server};
+}
+
+bool endsWithInstantAnswer(const raft::BranchHistory& history, raft::EventIndex events) {
+    const raft::PlacedAction* last = events > 0 ? history.actionAt(events - 1) : nullptr;
+    return last && last->action.is<raft::action::Read>() &&
+           (history.record(events - 1).marks & raft::mark::kAnswer) != 0;
 }
 
 /// What a viewer can see of a server.

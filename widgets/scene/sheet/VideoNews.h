@@ -40,4 +40,7 @@ std::optional<VideoNews> newsOf(raft::Timeline& timeline, raft::EventIndex from,
 /// Makes news of the message that a step is about, even if its arrival changes nothing.
 void addArrival(VideoNews& news, const raft::BranchHistory& history, raft::EventIndex event);
 
+/// Whether the last of these events is a read that is answered without any message.
+bool endsWithInstantAnswer(const raft::BranchHistory& history, raft::EventIndex events);
+
 } // namespace scene

@@ -230,6 +230,9 @@ private:
             const bool outlastsTimeouts =
                 !isOfOtherMatter && !steps_[i].parts.isRemark && hasCandidateAfter(history_, events);
             findEnd(events, kCaptionEnds | raft::mark::kAction | (outlastsTimeouts ? 0 : raft::mark::kElection));
+            // Messages that play under that text would seem to be a check of the read.
+            if (endsWithInstantAnswer(history_, events))
+                ends_[events] = events;
         }
     }
 
