@@ -32967,5 +32967,26 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Another attempt by %1 has failed.</source>
         <translation>Ein weiterer Versuch von %1 ist gescheitert.</translation>
     </message>
+    <message>
+        <source>%1 deletes %3 because of a conflict, and takes %2.</source>
+        <translation>%1 löscht %3 wegen eines Konflikts und übernimmt %2.</translation>
+    </message>
+    <message>
+        <source>The command</source>
+        <translation>Der Befehl</translation>
+    </message>
+    <message>
+        <source>%2 is down, and the disk of %1 is full.</source>
+        <translation>%2 ist ausgefallen, und die Platte von %1 ist voll.</translation>
+    </message>
+    <message>
+        <source>Its value follows when it hears of the commit.</source>
+        <translation>Sein Wert folgt, sobald er vom Commit erfährt.</translation>
+    </message>
+    <message>
+        <source>majority without %1</source>
+        <extracomment>%1 names the servers on that side that are stopped, or have no vote</extracomment>
+        <translation>Mehrheit ohne %1</translation>
+    </message>
 </context>
 </TS>

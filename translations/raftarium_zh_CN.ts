@@ -32935,5 +32935,26 @@ Click to go to the event that wrote it.</source>
         <source>Another attempt by %1 has failed.</source>
         <translation>%1 的又一次尝试失败了。</translation>
     </message>
+    <message>
+        <source>%1 deletes %3 because of a conflict, and takes %2.</source>
+        <translation>%1 因冲突删除 %3，并接收 %2。</translation>
+    </message>
+    <message>
+        <source>The command</source>
+        <translation>该命令</translation>
+    </message>
+    <message>
+        <source>%2 is down, and the disk of %1 is full.</source>
+        <translation>%2 已停机，而 %1 的磁盘已满。</translation>
+    </message>
+    <message>
+        <source>Its value follows when it hears of the commit.</source>
+        <translation>它得知提交后，值才会更新。</translation>
+    </message>
+    <message>
+        <source>majority without %1</source>
+        <extracomment>%1 names the servers on that side that are stopped, or have no vote</extracomment>
+        <translation>多数派（不含 %1）</translation>
+    </message>
 </context>
 </TS>

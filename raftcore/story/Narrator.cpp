@@ -442,6 +442,9 @@ void Narrator::addProspect(const Telling& telling, StoryStep& step, Prospect now
         isOnlyLearner(telling.cluster, step.servers.front()))
         return addSentences(step.text, {kIsOnlyLearner, {step.text.arguments.front()}});
     addSentences(step.text, enablesElection ? kCanElectAgain : prospectText(telling.cluster, now, prospect_));
+    // The first sentence has just said so.
+    if (telling.event.action->is<action::Disk>())
+        std::erase(step.text.next, Text(kRunsWithFullDisk, step.text.arguments));
     if (now == Prospect::leaderLacksMajority && step.text.source == kSplitsIntoGroups &&
         !explaining::mayElect(telling.cluster))
         addSentences(step.text, kNoSideHasMajority);

@@ -77,12 +77,21 @@ static Text fullDisksText(const Cluster& cluster, ServerId leader) {
     }
     if (full.empty())
         return {};
-    return counted(full.size(), QT_TRANSLATE_NOOP("text", "%1 runs, but its disk is full."),
-                   QT_TRANSLATE_NOOP("text", "%1 run, but their disks are full."), {serverNames(full, cluster)});
+    return counted(full.size(), kRunsWithFullDisk, QT_TRANSLATE_NOOP("text", "%1 run, but their disks are full."),
+                   {serverNames(full, cluster)});
 }
 
 Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
     if (Text full = fullDisksText(cluster, asker); !full.empty() && request == MessageKind::appendEntries) {
+        ServerSet down;
+        for (const Host& host : cluster.hosts()) {
+            if (host.stopped && cluster.server(asker).configuration.isVoter(host.id()))
+                down.insert(host.id());
+        }
+        // That is the other half of the reason.
+        if (down.size() == 1 && full.source == kRunsWithFullDisk)
+            full = {QT_TRANSLATE_NOOP("text", "%2 is down, and the disk of %1 is full."),
+                    {full.arguments.front(), serverNames(down, cluster)}};
         addSentences(full, QT_TRANSLATE_NOOP("text", "That leaves too few for a commit."));
         return full;
     }

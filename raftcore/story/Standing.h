@@ -13,6 +13,7 @@ inline constexpr const char* kQueueOutlastsCut =
     QT_TRANSLATE_NOOP("text", "%1 is cut off, but messages from before the cut wait in its queue.");
 inline constexpr const char* kWasQueued = QT_TRANSLATE_NOOP("text", "The news was in its queue, from before the cut.");
 
+inline constexpr const char* kRunsWithFullDisk = QT_TRANSLATE_NOOP("text", "%1 runs, but its disk is full.");
 inline constexpr const char* kOtherSideIsShort =
     QT_TRANSLATE_NOOP("text", "Without %1, the other side has no majority either.");
 inline constexpr const char* kHasRaisedTerm =

@@ -196,6 +196,22 @@ void endOnAppliedValues(Story& story, const raft::BranchHistory& history, const 
         story.push_back({end.eventCount() - 1, end.now(), Kind::standing, std::move(standing)});
 }
 
+/// Beside its old value, a server that has caught up would look wrong.
+void explainOldValues(Story& story, const raft::BranchHistory& history) {
+    for (raft::StoryStep& step : story) {
+        if (step.kind != raft::StoryKind::caughtUp || step.servers.size() != 1 || step.commands.empty())
+            continue;
+        const raft::Cluster then = history.stateAfter(step.event + 1);
+        const raft::IndexedEntry& last = step.commands.back();
+        const raft::Host* host = then.findHost(step.servers.front());
+        const raft::Host* leader = then.findHost(then.leader());
+        if (const std::string& key = last.entry.command()->key; host && leader &&
+                                                                last.index <= then.committed().lastIndex() &&
+                                                                host->store.read(key) != leader->store.read(key))
+            raft::addSentences(step.text, QT_TRANSLATE_NOOP("text", "Its value follows when it hears of the commit."));
+    }
+}
+
 /// In the picture of a commit, only the leader has the new value. If all servers crash next, nobody would see the
 /// others lose it.
 void showValuesBeforePowerCut(Story& story, const raft::BranchHistory& history) {
@@ -422,6 +438,8 @@ raft::Expected<ExportedSteps> listedSteps(ExportSource& source, const ExportProg
         if (source.isAboutValues()) {
             showValuesBeforePowerCut(story, timeline.history(branch.id));
             endOnAppliedValues(story, timeline.history(branch.id), end);
+            if (use != StepsFor::video)
+                explainOldValues(story, timeline.history(branch.id));
         }
         if (const raft::Text lasted = raft::whatHasLasted(story, end);
             !lasted.empty() && raft::brokenIn(timeline, branch.id, to).empty())

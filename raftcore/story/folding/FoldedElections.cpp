@@ -147,6 +147,10 @@ Steps withoutAttempts(const Steps& steps) {
         // It would read as if the chosen server refused the handover.
         if (step.text.source == kOldLeaderRefused && i > 0 && steps[i - 1].text.source == kTakesOver)
             continue;
+        // The election of the others would play under the words about a candidate that cannot win.
+        if (step.text.source == kCannotWin && i > 0 && steps[i - 1].text.source == kHearsNoLeader &&
+            i + 1 < steps.size() && isVictory(steps[i + 1].text))
+            continue;
         // Where elections are not the subject, one split vote stands for those that follow it.
         if (step.text.source == kVotesSplit && !failsByHand && endsWithSplitVote(StepRun(steps).first(i)))
             continue;
@@ -220,7 +224,7 @@ void leaveOutOvertakenElections(Steps& steps) {
     }
 }
 
-Steps withoutRepeatedFailures(const Steps& steps) {
+Steps withoutRepeatedFailures(const Steps& steps, const IsPinned& isPinned) {
     Steps result;
     ServerSet hopeless;
     for (const StoryStep& step : steps) {
@@ -235,6 +239,11 @@ Steps withoutRepeatedFailures(const Steps& steps) {
                 hopeless.erase(id);
         }
     }
+    // A commit is a better end than one more of them.
+    if (result.size() > 2 && result.back().kind == StoryKind::noMajority &&
+        result.end()[-2].kind == StoryKind::committed &&
+        std::ranges::count(result, StoryKind::noMajority, &StoryStep::kind) > 1 && !isPinned(result.back().event))
+        result.pop_back();
     return result;
 }
 

@@ -37,7 +37,7 @@ void takeBackFalseRescues(Steps& steps);
 /// A cut-off follower could begin an election. That goes unsaid if a crash comes first.
 void leaveOutOvertakenElections(Steps& steps);
 /// The story says after each action who cannot win. Once is enough, until the server has been in a won election.
-Steps withoutRepeatedFailures(const Steps& steps);
+Steps withoutRepeatedFailures(const Steps& steps, const IsPinned& isPinned);
 /// A server that was refused before need not be refused again for a term that already has its winner.
 Steps withoutLateRefusals(const Steps& steps, const IsPinned& isPinned);
 /// Two candidates of one term that lack the same commands need only the picture of the first refusal.

@@ -101,7 +101,14 @@ static StoryStep repairsAsOne(StepRun run, const Cluster& names) {
             addSentences(all.text, replacementText(step.text, lost.front().text));
             return all;
         }
-        addSentences(all.text, all.text.empty() ? step.text : afterOtherSentences(step.text));
+        // The deletion comes first, and is the news.
+        if (!all.text.empty() && step.text.source == kHasCaughtUp && step.text.next.size() == 1 &&
+            says(step.text, kHasDeleted))
+            addSentences(all.text,
+                         {kDeletesAndTakes,
+                          {step.text.arguments[0], step.text.arguments[1], step.text.next.front().arguments.back()}});
+        else
+            addSentences(all.text, all.text.empty() ? step.text : afterOtherSentences(step.text));
     }
     if (repaired.size() > 1)
         addSentences(all.text, {QT_TRANSLATE_NOOP("text", "%1 have caught up."), {serverNames(repaired, names)}});

@@ -8,6 +8,9 @@
 
 namespace raft::story {
 
+inline constexpr const char* kDeletesAndTakes =
+    QT_TRANSLATE_NOOP("text", "%1 deletes %3 because of a conflict, and takes %2.");
+
 inline constexpr const char* kHaveDeleted = QT_TRANSLATE_NOOP("text", "They have deleted %1 because of a conflict.");
 
 /// Old leaders that step down, servers that catch up and commands that are lost by that share a step, if they follow

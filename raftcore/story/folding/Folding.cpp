@@ -3,6 +3,7 @@
 
 #include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/Clients.h"
+#include "raftcore/story/CommitReasons.h"
 #include "raftcore/story/Followers.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
@@ -143,7 +144,7 @@ Steps withoutShortWaits(const Steps& steps, const IsPinned& isPinned) {
     Steps result;
     for (auto step = steps.begin(); step != steps.end(); ++step) {
         const auto isNews = [](const StoryStep& each) {
-            return each.kind != Kind::caughtUp && each.kind != Kind::repair;
+            return each.kind != Kind::caughtUp && each.kind != Kind::repair && each.text.source != kEndsJoint;
         };
         const auto next =
             step->text.source == kOfEarlierTerm ? std::find_if(std::next(step), steps.end(), isNews) : steps.end();
@@ -169,6 +170,12 @@ Steps withArrivalsInCommits(const Steps& steps, const IsPinned& isPinned) {
         if (run.size() == 2 && all.commands.size() == 1 && run.back().text.source == kIsCommitted) {
             all.text.source = kOneCommitted;
             all.text.next.erase(all.text.next.begin());
+            for (Text& aside : all.text.next) {
+                if (aside.source == kSwapSucceeds || aside.source == kSwapFindsOther ||
+                    aside.source == kSwapFindsNothing)
+                    //: The subject of a sentence about what a compare-and-set does
+                    aside.arguments.front() = asWords(QT_TRANSLATE_NOOP("text", "The command"));
+            }
         }
         return all;
     });
@@ -519,7 +526,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     leaveOutOvertakenElections(steps);
     joinLateEndsOfHandovers(steps, isPinned);
     steps = withRefusalsAsOne(withoutLateRefusals(steps, isPinned), end, isPinned);
-    steps = withFailuresAsOne(withoutRepeatedFailures(steps), end);
+    steps = withFailuresAsOne(withoutRepeatedFailures(steps, isPinned), end);
     steps = withReceiversAsOne(steps, kVotesForStopped, kSeveralVoteForStopped, end, isPinned);
     steps = withReceiversAsOne(steps, kVoteIsLate, kVotesAreLate, end, isPinned);
     steps = withReceiversAsOne(steps, kRefusesOvertaken, kRefuseOvertaken, end, isPinned);

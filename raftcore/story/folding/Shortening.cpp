@@ -82,7 +82,8 @@ static int importanceOf(const StoryStep& step) {
     if (step.kind == Kind::caughtUp && says(step.text, kLearnerDoesNotCount))
         return importanceOf(Kind::stuck);
     // Otherwise an entry would vanish between two pictures.
-    if (step.kind == Kind::caughtUp && (says(step.text, kHasDeleted) || says(step.text, kHaveDeleted)))
+    if (step.kind == Kind::caughtUp &&
+        (says(step.text, kHasDeleted) || says(step.text, kHaveDeleted) || says(step.text, kDeletesAndTakes)))
         return importanceOf(Kind::read);
     // A commit with more to say ends what an earlier step has left open.
     if (step.kind == Kind::committed && !step.text.next.empty())

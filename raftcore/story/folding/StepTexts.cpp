@@ -12,6 +12,7 @@
 #include "raftcore/story/folding/FoldedActions.h"
 #include "raftcore/story/folding/FoldedChanges.h"
 #include "raftcore/story/folding/FoldedElections.h"
+#include "raftcore/story/folding/FoldedRepairs.h"
 
 #include <algorithm>
 
@@ -246,6 +247,18 @@ static Text shortChangeOf(const StoryStep& step) {
     return withDifferenceOfVoters(text);
 }
 
+/// The joint entry can take a command along that has waited.
+static Text shortEndOfJointOf(const StoryStep& step) {
+    Text text = says(step.text, kCountsAsVoter) ? step.text.next.front() : firstSentenceOf(step.text);
+    if (says(step.text, kLeadsWithoutVote))
+        text = {QT_TRANSLATE_NOOP("text", "%1 no longer counts itself, but leads until the change is committed."),
+                step.text.arguments};
+    if (const auto commit = std::ranges::find(step.text.next, std::string_view(kIsCommitted), &Text::source);
+        commit != step.text.next.end())
+        addSentences(text, *commit);
+    return text;
+}
+
 static Text shortVictoryOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
     shortenVictory(text);
@@ -265,8 +278,9 @@ static bool needsItsAsides(const StoryStep& step) {
            step.text.source == kAsksThroughLog || step.text.source == kLosesQuorum ||
            says(step.text, kHeartbeatsGoOn) || says(step.text, kRemembersVote) || says(step.text, kChangeIsStuck) ||
            says(step.text, kTermIsTaken) || says(step.text, kWinsTooLate) || says(step.text, kWinsByOpenChange) ||
-           says(step.text, kAvoidsStaleRead) || (step.kind == Kind::read && says(step.text, kChecksLeadership)) ||
-           says(step.text, kWasQueued) || says(step.text, kSwapFindsNothing) || says(step.text, kSwapFindsOther) ||
+           says(step.text, kDeletesAndTakes) || says(step.text, kAvoidsStaleRead) ||
+           (step.kind == Kind::read && says(step.text, kChecksLeadership)) || says(step.text, kWasQueued) ||
+           says(step.text, kSwapFindsNothing) || says(step.text, kSwapFindsOther) ||
            std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal);
 }
 
@@ -325,6 +339,8 @@ Text shortestTextOf(const StoryStep& step) {
     const bool addsLearners = says(step.text, kFirstLearner) || says(step.text, kFirstLearners);
     if ((step.kind == Kind::read && tellsAnswerToRead(step)) || (step.kind == Kind::command && addsLearners))
         return text;
+    if (text.source == kEndsJoint)
+        return shortEndOfJointOf(step);
     // Otherwise the try that has failed would seem to be committed.
     if (text.source == kRetryCommitted)
         return text;
@@ -346,11 +362,6 @@ Text shortestTextOf(const StoryStep& step) {
                 text.arguments};
     if (text.source == kOfEarlierTerm)
         return {kWaitsInShort, {commandNames(step.commands, Place::atBeginning)}};
-    if (text.source == kEndsJoint && says(step.text, kLeadsWithoutVote))
-        return {QT_TRANSLATE_NOOP("text", "%1 no longer counts itself, but leads until the change is committed."),
-                text.arguments};
-    if (text.source == kEndsJoint)
-        return says(step.text, kCountsAsVoter) ? step.text.next.front() : text;
     if (step.kind == Kind::leader)
         return shortVictoryOf(step);
     if (text.source == kChangeCommitted || tellsWholeChange(step))

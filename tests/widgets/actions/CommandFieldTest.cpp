@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/actions/NetworkActions.h"
+#include "raftcore/simulation/actions/ServerActions.h"
 #include "tests/support/window/WindowFixture.h"
 
 #include "widgets/actions/CommandField.h"

@@ -49,6 +49,20 @@ protected:
                    {"at": 1122, "do": "read", "key": "token", "server": 5, "mode": "local"}, {"at": 1200, "do": "healAll"})",
             288, 5);
     }
+    void actSwapsAfterPause() {
+        act(write(438, "lock=free") + R"(, {"at": 631.241, "do": "pause", "server": 3}, )" +
+                write(1012, "cas lock free bob") + R"(, {"at": 1234, "do": "resume", "server": 3}, )" +
+                writeTo(3, 1234, "cas lock free amy") + ", " + write(1259, "cas lock free amy"),
+            163);
+    }
+    void actTwoCutsAroundRemoval() {
+        act(R"({"at": 364.116, "do": "stop", "server": 4}, {"at": 540.355, "do": "partition", "groups": [[1]]}, )" +
+                write(625, "db=east") +
+                R"(, {"at": 855.599, "do": "healAll"}, {"at": 1133.962, "do": "removeServer", "server": 4},
+                   {"at": 1412.426, "do": "partition", "groups": [[1]]}, )" +
+                write(1463, "db=west"),
+            198, 4, R"({"jointConsensus": true})");
+    }
     /// Where the texts of the figure are that begin with these words.
     std::vector<scene::Rect> placesInFigure(const std::string& words) {
         const PictureLayout layout = layoutOf(*source_, settings_, *formatOf("a.svg"), {source_->moment(1)}, false);
@@ -411,6 +425,60 @@ TEST_F(CombinedScenes, ASlowWriteIsComparedWithTheOneBefore) {
             R"(, {"at": 936, "do": "disk", "server": 2, "state": "slow"}, )" + write(1093, "cart=2"),
         170, 4);
     expectEverywhere("ms, and the write before it ");
+}
+
+TEST_F(CombinedScenes, AFullDiskIsNamedOnceInItsStep) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, {"at": 350, "do": "disk", "server": 2, "state": "full"}, )" +
+            write(400, "v=2"),
+        50);
+    EXPECT_TRUE(stepWith("so it can store no more entries").text.ends_with("it cannot commit."));
+    expectEverywhere("S1 is down, and the disk of S2 is full.");
+}
+
+TEST_F(CombinedScenes, AVideoKeepsTheDeletionAtALeaderThatWakes) {
+    actSwapsAfterPause();
+    expectEverywhere("deletes “cas lock free amy” because of a conflict, and takes “cas lock free bob”.");
+}
+
+TEST_F(CombinedScenes, AnOldValueBesideACatchUpIsExplained) {
+    actSwapsAfterPause();
+    EXPECT_TRUE(stepWith("steps down").text.ends_with("Its value follows when it hears of the commit."));
+}
+
+TEST_F(CombinedScenes, ACompareAndSetIsQuotedOnceInItsStep) {
+    actSwapsAfterPause();
+    EXPECT_TRUE(has(texts(), "and it is committed. The command succeeds, so lock is now “bob”."));
+}
+
+TEST_F(CombinedScenes, AFullVideoKeepsTheFallOfTheOnlyLeader) {
+    actTwoCutsAroundRemoval();
+    EXPECT_TRUE(has(textsOfGif(), "S3 has had to step down.")) << raft::listOf(textsOfGif(), "\n");
+    expectEverywhere("db=east is committed.");
+}
+
+TEST_F(CombinedScenes, ARepeatedFailureDoesNotFollowTheLastCommit) {
+    actTwoCutsAroundRemoval();
+    EXPECT_TRUE(texts().back().contains("A client sends db=west"));
+}
+
+TEST_F(CombinedScenes, AnElectionDoesNotPlayUnderTheFailureOfAnother) {
+    act(write(338, "price=20") + R"(, {"at": 541.455, "do": "partition", "groups": [[5]]},
+           {"at": 651.305, "do": "pause", "server": 3}, )" +
+            write(1035, "price=25"),
+        180, 5);
+    const auto texts = textsWhile([](const raft::Cluster& cluster) {
+        return cluster.server(1).role == raft::Role::candidate && cluster.server(5).role == raft::Role::candidate;
+    });
+    EXPECT_EQ(texts, std::set<std::string>{"S1 times out, and asks for votes."});
+}
+
+TEST_F(CombinedScenes, AnAuthorsWordsReplaceTheRequestForAChange) {
+    actRemovalAndPause();
+    raft::Scenario captioned = run_;
+    captioned.bookmarks = {{"main", stepWith("asks to remove S4").moment.events, "We drop the dead S4."}};
+    open(raft::withStory(captioned, {true}));
+    EXPECT_TRUE(has(textsOfGif(), "We drop the dead S4."));
+    EXPECT_FALSE(has(textsOfGif(), "asks to remove"));
 }
 
 } // namespace raftarium

@@ -489,7 +489,7 @@ TEST_F(StepsOfExports, AWriteToALeaderThatIsAlreadyReplacedIsToldUntilItIsGivenU
     open(lateAtOldLeader(R"("do": "submit", "command": "set x 3")"));
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
         EXPECT_TRUE(has(told, "A client sends x=3 to S3. S3 can never commit that")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "deleted x=3 because of a conflict")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "deletes x=3 because of a conflict")) << raft::listOf(told, "\n");
     }
 }
 

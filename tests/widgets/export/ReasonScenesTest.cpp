@@ -116,7 +116,7 @@ TEST_F(ReasonScenes, AFigureNamesNoStoppedServerAsPartOfAMajority) {
             write(400, "x=1"),
         75, 5);
     const Texts words = wordsOfFigure();
-    EXPECT_TRUE(has(words, "S3 S4 S5: majority")) << raft::listOf(words, "|");
+    EXPECT_TRUE(has(words, "top: majority without S1")) << raft::listOf(words, "|");
     EXPECT_FALSE(has(words, "S1 S3 S4 S5"));
 }
 

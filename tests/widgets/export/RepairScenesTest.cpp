@@ -86,8 +86,8 @@ TEST_F(RepairScenes, AFullDiskIsNamedAsTheReasonForAStall) {
     act(R"({"at": 420, "do": "disk", "server": 1, "state": "full"}, {"at": 500, "do": "stop", "server": 2}, )" +
             write(560, "x=1"),
         60);
-    for (const char* step : {"S2 goes down", "A client sends"})
-        EXPECT_TRUE(has({stepWith(step).text}, "S1 runs, but its disk is full.")) << stepWith(step).text;
+    EXPECT_TRUE(has({stepWith("S2 goes down").text}, "S1 runs, but its disk is full."));
+    EXPECT_TRUE(has({stepWith("A client sends").text}, "S2 is down, and the disk of S1 is full."));
 }
 
 TEST_F(RepairScenes, AVideoShowsTheHeartbeatsOfARead) {

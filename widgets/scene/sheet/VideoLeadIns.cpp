@@ -296,6 +296,15 @@ static std::optional<raft::EventIndex> requestBetween(const raft::Timeline& time
     return action >= from ? action : std::nullopt;
 }
 
+/// The text of such a moment has told of the election. One about a candidate that cannot win has not.
+static bool endsWithHopefulCandidacy(const raft::BranchHistory& history, raft::EventIndex events) {
+    if (events == 0 || (history.record(events - 1).marks & raft::mark::kElection) == 0)
+        return false;
+    const raft::Cluster then = history.stateAfter(events);
+    const raft::Host* host = then.findHost(history.record(events - 1).server);
+    return !host || !isHopeless(then, host->server.state());
+}
+
 LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Timeline& timeline, const Words& words) {
     const raft::BranchHistory& history = timeline.history();
     LeadIns texts;
@@ -314,8 +323,7 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
                               (outcome.kind == raft::EventKind::deliver && before.findHost(outcome.server) &&
                                before.server(outcome.server).role == raft::Role::candidate);
     const bool deposes = (outcome.marks & raft::mark::kStepDown) != 0 || !step.parts.stepDown.empty();
-    // The text before may have told of the candidacy.
-    const bool isTold = from > 0 && (history.record(from - 1).marks & raft::mark::kElection) != 0;
+    const bool isTold = endsWithHopefulCandidacy(history, from);
     const auto command = step.parts.sending.empty() ? std::nullopt : requestBetween(timeline, from, last);
     const bool tellsRounds = !command && !isTold && (endsElection || (deposes && !hasCandidateAfter(history, from)));
     std::map<raft::Term, Round> rounds = tellsRounds ? roundsIn(history, from, last) : std::map<raft::Term, Round>();

@@ -56,6 +56,17 @@ raft::EventIndex beginningOf(const raft::BranchHistory& history, raft::EventInde
     return history.first(from, step, {kBeginnings}).value_or(from);
 }
 
+/// If the step of this moment is cut, the only crown would vanish without a word. Empty unless it does.
+raft::Text fallOfLeader(const raft::BranchHistory& history, raft::EventIndex events) {
+    const raft::EventRecord last = history.record(events - 1);
+    if ((last.marks & raft::mark::kStepDown) == 0)
+        return {};
+    const raft::Cluster then = history.stateAfter(events);
+    return then.leader() == 0
+               ? raft::Text(QT_TRANSLATE_NOOP("text", "%1 has had to step down."), {then.nameOf(last.server)})
+               : raft::Text();
+}
+
 /// The kinds of cuts that a step can take, in the order in which they are made.
 std::vector<Cut> cutsOf(const ScriptStep& step) {
     if (step.parts.shortest.empty())
@@ -243,7 +254,10 @@ private:
             return false;
         const bool mustWait = (history_.record(step.events - 1).marks &
                                (raft::mark::kCommit | raft::mark::kLeader | raft::mark::kAnswer)) != 0;
-        return leadIn.text == step.parts.stepDown || leadIn.text == step.parts.original ||
+        // Words for a change of members are mostly about its request.
+        const bool beginsChange =
+            leadIn.text == step.parts.sending && (history_.record(leadIn.events - 1).marks & raft::mark::kClient) == 0;
+        return beginsChange || leadIn.text == step.parts.stepDown || leadIn.text == step.parts.original ||
                (!mustWait && step.parts.original.starts_with(leadIn.text));
     }
 
@@ -353,11 +367,17 @@ private:
     void arrange() {
         beats_.clear();
         told_.clear();
+        std::string untold;
         for (std::size_t i = 0; i < steps_.size(); ++i) {
-            if (!steps_[i].has(Cut::step))
+            const std::size_t first = beats_.size();
+            if (!steps_[i].has(Cut::step)) {
                 addBeats(steps_[i], beats_.empty() && steps_[i].parts.sending.empty() ? LeadIns() : leadIns_[i]);
-            else if (!beats_.empty())
+                beats_[first].text.main = raft::sideBySide(untold, beats_[first].text.main);
+                told_.back().text.before = raft::sideBySide(std::exchange(untold, {}), told_.back().text.before);
+            } else if (!beats_.empty()) {
                 beats_.back().until = std::min(beats_.back().until, steps_[i].events - 1);
+                untold = untold.empty() ? words_.say(fallOfLeader(history_, steps_[i].events)) : untold;
+            }
         }
         showCommitSpreading();
         showRefusalArriving();

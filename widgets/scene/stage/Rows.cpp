@@ -573,10 +573,7 @@ private:
 
     /// Both labels stand below the lower side. With the names of its servers, that of the upper one seems misplaced.
     [[nodiscard]] bool namesSidesByPlace() const {
-        return frame_.options.isOfStory && facts_.sides.size() == 2 && partsLanes() &&
-               std::ranges::none_of(facts_.servers, [this](const ServerFact& each) {
-                   return facts_.sides[facts_.sideOf(each.id)].decides && !countsForMajority(each);
-               });
+        return frame_.options.isOfStory && facts_.sides.size() == 2 && partsLanes();
     }
 
     /// A text for each side of a partition. If three or more have too little room, only the majority is named.
@@ -589,9 +586,10 @@ private:
         std::vector<std::string> texts;
         for (std::size_t side = 0; side < facts_.sides.size(); ++side) {
             const auto [name, numbers] = sideWords(facts_, side, words);
-            std::vector<raft::ServerId> named = facts_.sides[side].servers;
-            if (facts_.sides[side].decides)
-                std::erase_if(named, [this](raft::ServerId id) { return !countsForMajority(*facts_.find(id)); });
+            std::vector<raft::ServerId> named;
+            std::vector<raft::ServerId> idle;
+            for (const raft::ServerId id : facts_.sides[side].servers)
+                (facts_.sides[side].decides && !countsForMajority(*facts_.find(id)) ? idle : named).push_back(id);
             const std::string who = namesSidesByPlace()
                                         ? words.say(side == facts_.sideOf(facts_.servers.front().id)
                                                         //: The upper side of a partition, as in "top: majority"
@@ -600,7 +598,10 @@ private:
                                         : elided(canvas_.measure, namesOn(named, facts_), plain_,
                                                  std::max(rows_.foot.width / 4, 7 * plain_.size));
             // Beside the names of a majority of the servers, "no majority" alone would look false.
-            const std::string& brief = !facts_.sides[side].decides && facts_.sides[side].couldDecide ? numbers : name;
+            std::string brief = !facts_.sides[side].decides && facts_.sides[side].couldDecide ? numbers : name;
+            if (namesSidesByPlace() && !idle.empty())
+                //: %1 names the servers on that side that are stopped, or have no vote
+                brief = words.say({QT_TRANSLATE_NOOP("text", "majority without %1"), {namesOn(idle, facts_)}});
             texts.push_back(
                 isCrowded && !facts_.sides[side].decides
                     ? std::string()
