@@ -32319,10 +32319,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Server, die aufholen</translation>
     </message>
     <message>
-        <source>After a joint configuration, %1 are the voters.</source>
-        <translation>Nach einer gemeinsamen Konfiguration sind %1 die Wähler.</translation>
-    </message>
-    <message>
         <source>%1 lacks %2, and so cannot win term %3.</source>
         <translation>%1 hat %2 nicht und kann deshalb Term %3 nicht gewinnen.</translation>
     </message>
@@ -32960,10 +32956,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Der hohe Term von %1 verbreitet sich, bringt aber keine Stimme.</translation>
     </message>
     <message>
-        <source>%1 has asked in vain, and so learnt of term %2.</source>
-        <translation>%1 hat vergeblich gefragt und so von Term %2 erfahren.</translation>
-    </message>
-    <message>
         <source>Another attempt by %1 has failed.</source>
         <translation>Ein weiterer Versuch von %1 ist gescheitert.</translation>
     </message>
@@ -32987,6 +32979,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>majority without %1</source>
         <extracomment>%1 names the servers on that side that are stopped, or have no vote</extracomment>
         <translation>Mehrheit ohne %1</translation>
+    </message>
+    <message>
+        <source>The retry has taken the place of the first try, which was never committed.</source>
+        <translation>Die Wiederholung hat den Platz des ersten Versuchs eingenommen, der nie committet wurde.</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, the change is committed: %1 are the voters.</source>
+        <translation>Nach einer gemeinsamen Konfiguration ist die Änderung committet: %1 sind die Wähler.</translation>
+    </message>
+    <message>
+        <source>%1 has asked for votes without success, and now knows of term %2.</source>
+        <translation>%1 hat erfolglos um Stimmen gebeten und kennt nun Term %2.</translation>
+    </message>
+    <message>
+        <source>Both majorities agree, so %1 appends the new configuration.</source>
+        <translation>Beide Mehrheiten stimmen zu, also hängt %1 die neue Konfiguration an.</translation>
     </message>
 </context>
 </TS>

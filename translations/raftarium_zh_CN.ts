@@ -32287,10 +32287,6 @@ Click to go to the event that wrote it.</source>
         <translation>多台服务器追赶进度</translation>
     </message>
     <message>
-        <source>After a joint configuration, %1 are the voters.</source>
-        <translation>经过联合配置，投票成员是 %1。</translation>
-    </message>
-    <message>
         <source>%1 lacks %2, and so cannot win term %3.</source>
         <translation>%1 缺少 %2，因此无法赢得任期 %3。</translation>
     </message>
@@ -32928,10 +32924,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 的高任期会传播开，但换不来选票。</translation>
     </message>
     <message>
-        <source>%1 has asked in vain, and so learnt of term %2.</source>
-        <translation>%1 请求投票未果，由此得知任期 %2。</translation>
-    </message>
-    <message>
         <source>Another attempt by %1 has failed.</source>
         <translation>%1 的又一次尝试失败了。</translation>
     </message>
@@ -32955,6 +32947,22 @@ Click to go to the event that wrote it.</source>
         <source>majority without %1</source>
         <extracomment>%1 names the servers on that side that are stopped, or have no vote</extracomment>
         <translation>多数派（不含 %1）</translation>
+    </message>
+    <message>
+        <source>The retry has taken the place of the first try, which was never committed.</source>
+        <translation>重试取代了第一次尝试，后者从未提交。</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, the change is committed: %1 are the voters.</source>
+        <translation>经过联合配置，变更已提交：投票成员是 %1。</translation>
+    </message>
+    <message>
+        <source>%1 has asked for votes without success, and now knows of term %2.</source>
+        <translation>%1 请求投票未果，现已得知任期 %2。</translation>
+    </message>
+    <message>
+        <source>Both majorities agree, so %1 appends the new configuration.</source>
+        <translation>新旧两个多数派都已同意，于是 %1 追加新配置。</translation>
     </message>
 </context>
 </TS>

@@ -219,7 +219,7 @@ void Commands::noteDeletions(const Telling& telling, Index from) {
     if (news.empty() || telling.cluster.justDeleted().first == 0)
         return;
     Text text(QT_TRANSLATE_NOOP("text", "%1 deletes %2, because the leader has another entry at that index."),
-              {telling.name(), commandNames(news)});
+              {telling.name(), commandNamesBeside(news, inPlacesOf(news, state.persistent.log))});
     if (wasOnMajority && news.size() == 1 && telling.isSound)
         addSentences(text, QT_TRANSLATE_NOOP("text", "A majority held it, but it was not committed."));
     telling.tell(StoryKind::overwritten, std::move(text), {state.id}, std::move(news));
@@ -530,6 +530,15 @@ Text Commands::duplicatesText(const std::vector<IndexedEntry>& committed) const 
     return {kExecutedAgain, {number(done->second.sameAs)}};
 }
 
+/// Empty unless the event's server has a retry in the place of this entry. "Lost" would seem to be about that one.
+static Text lossOfFirstTry(const Telling& telling, const IndexedEntry& lost) {
+    const Log* log = telling.host ? &telling.state().persistent.log : nullptr;
+    if (!log || !log->has(lost.index) || !log->at(lost.index).command() ||
+        !areDuplicates(lost.entry, log->at(lost.index)))
+        return {};
+    return QT_TRANSLATE_NOOP("text", "The retry has taken the place of the first try, which was never committed.");
+}
+
 void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> commands, bool hasOldEntries,
                              Time since) {
     constexpr std::size_t kRemembered = 4;
@@ -548,7 +557,7 @@ void Commands::tellCommitted(const Telling& telling, std::vector<IndexedEntry> c
     else if (const Text duplicates = duplicatesText(commands); !duplicates.empty())
         addSentences(text, duplicates);
     const Time took = since != kNever && commands.size() == 1 ? telling.event.record.time - since : 0;
-    const Time tookBefore = std::exchange(took_, took);
+    const Time tookBefore = std::exchange(took_, first.kind == CommandKind::get ? 0 : took);
     if (hasOldEntries && telling.isSound && !isTwice) {
         addSentences(text, roleOfOwnTerm(telling));
     } else if (isTimed_ && took > 0) {
@@ -596,6 +605,10 @@ void Commands::tellLost(const Telling& telling, const std::vector<Key>& keys, bo
         lost.front().entry.term < others.front().entry.term &&
         areDuplicates(lost.front().entry, others.front().entry)) {
         telling.tell(StoryKind::lost, kRetryReplaces, serversWith(0, holders), std::move(lost));
+        return;
+    }
+    if (Text text = isReplaced || lost.size() > 1 ? Text() : lossOfFirstTry(telling, lost.front()); !text.empty()) {
+        telling.tell(StoryKind::lost, std::move(text), serversWith(0, holders), std::move(lost));
         return;
     }
     // An entry without a name is called by its index, whatever has taken its place.

@@ -272,7 +272,8 @@ void Members::tellAppended(const Telling& telling, const Configuration& next, co
         text = {kEndsJoint, {telling.name()}};
         if (isInForce && !next.isVoter(telling.host->id()))
             addSentences(text, {kLeadsWithoutVote, {telling.name()}});
-        else if (const ServerSet added = next.voters.without(committed_.outgoing); isInForce && added.size() == 1)
+        else if (const ServerSet added = next.voters.without(committed_.outgoing);
+                 isInForce && added.size() == 1 && committed_.outgoing.without(next.voters).empty())
             addSentences(text, {kCountsAsVoter, {serverNames(added, cluster)}});
         else if (isInForce)
             addSentences(text, {next.voters.size() == 2

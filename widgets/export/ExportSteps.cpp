@@ -205,9 +205,9 @@ void explainOldValues(Story& story, const raft::BranchHistory& history) {
         const raft::IndexedEntry& last = step.commands.back();
         const raft::Host* host = then.findHost(step.servers.front());
         const raft::Host* leader = then.findHost(then.leader());
-        if (const std::string& key = last.entry.command()->key; host && leader &&
-                                                                last.index <= then.committed().lastIndex() &&
-                                                                host->store.read(key) != leader->store.read(key))
+        if (const std::string& key = last.entry.command()->key;
+            host && leader && host->server.state().commitIndex < last.index &&
+            leader->server.state().lastApplied >= last.index && host->store.read(key) != leader->store.read(key))
             raft::addSentences(step.text, QT_TRANSLATE_NOOP("text", "Its value follows when it hears of the commit."));
     }
 }

@@ -11,7 +11,7 @@ namespace raft::story {
 inline constexpr const char* kChangeNeedsBoth =
     QT_TRANSLATE_NOOP("text", "The change needs an old and a new majority.");
 inline constexpr const char* kVotersAfterJoint =
-    QT_TRANSLATE_NOOP("text", "After a joint configuration, %1 are the voters.");
+    QT_TRANSLATE_NOOP("text", "After a joint configuration, the change is committed: %1 are the voters.");
 
 /// One click starts up to five steps, which would push the author's other actions out of a figure or a video. So a
 /// joint change that nothing disturbs becomes one step, unless the story is about it. If it adds learners, its request

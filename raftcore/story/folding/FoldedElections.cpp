@@ -98,7 +98,9 @@ void tellUselessTerms(Steps& steps) {
             raised = aside->arguments.back();
         else if (step.kind == StoryKind::leader)
             raised.clear();
-        else if (const std::optional<Refused> refused = refusedIn(step); refused && refused->candidate == raised)
+        // One that only falls short has got a vote.
+        else if (const std::optional<Refused> refused = refusedIn(step);
+                 refused && refused->candidate == raised && !says(step.text, kFallsShort))
             addSentences(step.text, {kTermIsUseless, {std::exchange(raised, {})}});
     }
 }

@@ -249,7 +249,10 @@ static Text shortChangeOf(const StoryStep& step) {
 
 /// The joint entry can take a command along that has waited.
 static Text shortEndOfJointOf(const StoryStep& step) {
-    Text text = says(step.text, kCountsAsVoter) ? step.text.next.front() : firstSentenceOf(step.text);
+    Text text = says(step.text, kCountsAsVoter)
+                    ? step.text.next.front()
+                    : Text(QT_TRANSLATE_NOOP("text", "Both majorities agree, so %1 appends the new configuration."),
+                           step.text.arguments);
     if (says(step.text, kLeadsWithoutVote))
         text = {QT_TRANSLATE_NOOP("text", "%1 no longer counts itself, but leads until the change is committed."),
                 step.text.arguments};

@@ -50,7 +50,7 @@ TEST_F(ChangeScenes, AChangeThatOnlyPreparesTheSceneShowsItsLearnerAndItsEnd) {
     EXPECT_EQ(history().stateAfter(stepWith("add S4").moment.events).server(4).persistent.log.lastIndex(), 0U);
     const ExportedStep end = stepWith("After a joint");
     EXPECT_EQ(end.text, "S4 has caught up as a learner. The change needs an old and a new majority. After a joint "
-                        "configuration, S1, S2, S3 and S4 are the voters. "
+                        "configuration, the change is committed: S1, S2, S3 and S4 are the voters. "
                         "A majority is now 3 of 4, not 2 of 3.");
     EXPECT_EQ(history().stateAfter(end.moment.events).committed().lastIndex(), 4U);
     EXPECT_FALSE(has(texts(), "begins a joint configuration")) << raft::listOf(texts(), "\n");

@@ -170,7 +170,7 @@ TEST_F(CombinedScenes, AConfigurationOnItsWayCanStillElectALeader) {
         169, 4, R"({"jointConsensus": true})");
     EXPECT_FALSE(has(texts(), "nobody can be elected"));
     expectEverywhere("A majority of the new voters is enough, even before the change is committed.");
-    EXPECT_TRUE(has(textsOfGif(), "appends the new one"));
+    EXPECT_TRUE(has(textsOfGif(), "appends the new configuration"));
 }
 
 TEST_F(CombinedScenes, MessagesThatWaitedDoNotSeemToCrossACut) {
@@ -400,7 +400,7 @@ TEST_F(CombinedScenes, AVideoSaysHowAServerHasLearntOfATerm) {
     act(write(590, "room=12") + R"(, {"at": 693.536, "do": "partition", "groups": [[1]]}, )" + write(777, "room=47") +
             R"(, {"at": 1436.73, "do": "stop", "server": 3}, {"at": 1483.212, "do": "healAll"})",
         170);
-    EXPECT_TRUE(has(textsOfGif(), "S2 has asked in vain, and so learnt of term 5."))
+    EXPECT_TRUE(has(textsOfGif(), "S2 has asked for votes without success, and now knows of term 5."))
         << raft::listOf(textsOfGif(), "\n");
     EXPECT_TRUE(has(textsOfGif(), "Each new attempt raises its term."));
 }
@@ -479,6 +479,38 @@ TEST_F(CombinedScenes, AnAuthorsWordsReplaceTheRequestForAChange) {
     open(raft::withStory(captioned, {true}));
     EXPECT_TRUE(has(textsOfGif(), "We drop the dead S4."));
     EXPECT_FALSE(has(textsOfGif(), "asks to remove"));
+}
+
+TEST_F(CombinedScenes, NoRequestForAVoteWaitsOnceItsSenderLeads) {
+    actSwapsAfterPause();
+    const scene::VideoScript video = gif();
+    std::size_t seen = 0;
+    for (std::size_t i = 0; i < video.frames.size(); i += 5) {
+        if (history().stateAfter(video.frames[i].events).server(1).role != raft::Role::leader)
+            continue;
+        ++seen;
+        EXPECT_FALSE(std::ranges::contains(factsOf(video, i).messages, scene::MessageShape::requestVote,
+                                           &scene::MessageFact::shape))
+            << i;
+    }
+    EXPECT_GT(seen, 0U);
+}
+
+TEST_F(CombinedScenes, AValueThatIsAheadOfTheLeadersIsNotSaidToFollow) {
+    act(write(406, "lock=free") + R"(, {"at": 598.037, "do": "partition", "groups": [[1]]}, )" +
+            write(741, "cas lock free ann") +
+            R"(, {"at": 1104.208, "do": "stop", "server": 3}, {"at": 1284.184, "do": "healAll"}, )" +
+            write(2054, "cas lock free bob"),
+        206);
+    EXPECT_FALSE(stepWith("has caught up").text.contains("Its value follows"));
+}
+
+TEST_F(CombinedScenes, TheLastEntryOfAReplacementNamesAllVoters) {
+    act(R"({"at": 300, "do": "stop", "server": 1},
+           {"at": 400, "do": "changeConfiguration", "voters": [2, 3, 4], "method": "joint"})",
+        120, 3, R"({"jointConsensus": true})");
+    EXPECT_FALSE(has(texts(), "now counts as a voter"));
+    EXPECT_TRUE(has(texts(), "From now on, a majority of S2, S3 and S4 is enough.")) << raft::listOf(texts(), "\n");
 }
 
 } // namespace raftarium

@@ -61,4 +61,16 @@ TEST_F(RetryScenes, ARetryDoesNotShareItsStepWithTheNextWrite) {
     expectEverywhere("The client retries x=1 at S3");
 }
 
+TEST_F(RetryScenes, AFirstTryThatItsRetryOverwritesIsNoLostWrite) {
+    act(write(377, "stock=9") + R"(, {"at": 1104.866, "do": "stop", "server": 5},
+           {"at": 1411.76, "do": "partition", "groups": [[2, 3]]}, )" +
+            write(1518, "stock=8") +
+            R"(, {"at": 1805.815, "do": "restart", "server": 5}, {"at": 1970.654, "do": "healAll"}, )" +
+            write(2136, "stock=8"),
+        384, 5);
+    EXPECT_TRUE(has(texts(), "The retry has taken the place of the first try")) << raft::listOf(texts(), "\n");
+    for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()})
+        EXPECT_FALSE(has(told, "is lost") || has(told, "deletes stock=8,")) << raft::listOf(told, "\n");
+}
+
 } // namespace raftarium

@@ -186,10 +186,23 @@ static bool crossesOutWaiting(const raft::InFlight& flight, const raft::Cluster&
            });
 }
 
-/// The heartbeats of a leader that has stepped down since would seem to come from a follower.
-static bool isHeartbeatOfDeposed(const raft::Message& message, const raft::Cluster& cluster) {
-    return message.isHeartbeat() && cluster.findHost(message.from) &&
-           cluster.server(message.from).persistent.currentTerm > message.term;
+/// Whether a message belongs to a leadership that its sender has given up, and will change nothing. It would seem to
+/// come from a follower, or the refusal of it to go to one.
+static bool isOfDeposedLeader(const raft::Message& message, const raft::Cluster& cluster) {
+    if (!cluster.findHost(message.from) || !cluster.findHost(message.to))
+        return false;
+    const auto isOverFor = [&](raft::ServerId id) { return cluster.server(id).persistent.currentTerm > message.term; };
+    if (message.kind() == raft::MessageKind::appendEntriesReply)
+        return message.isDenial() && !cluster.findHost(message.to)->stopped &&
+               cluster.server(message.to).role != raft::Role::leader;
+    return message.kind() == raft::MessageKind::appendEntries && isOverFor(message.from) &&
+           (message.isHeartbeat() || isOverFor(message.to));
+}
+
+/// In a queue, such a request would look like an election that goes on.
+static bool isRequestOfWinner(const raft::Message& message, const raft::Cluster& cluster) {
+    return message.kind() == raft::MessageKind::requestVote && cluster.findHost(message.from) &&
+           cluster.server(message.from).role == raft::Role::leader;
 }
 
 /// The messages that a video leaves out, in the order of their numbers.
@@ -210,10 +223,11 @@ static std::vector<std::uint64_t> unseenMessages(const Frame& frame,
     std::vector<std::uint64_t> unseen;
     for (const auto& [flight, waits] : all) {
         const raft::Message& message = *flight->message;
-        const bool isSpare = waits && (message.isBeat() || (isAfterStepDown && flight->arrived) ||
-                                       !piles.emplace(message.from, message.to).second);
+        const bool isSpare =
+            waits && (message.isBeat() || isRequestOfWinner(message, frame.cluster) ||
+                      (isAfterStepDown && flight->arrived) || !piles.emplace(message.from, message.to).second);
         const bool isOutOfPlace =
-            isHidden(*flight) || (frame.options.isOfStory && isHeartbeatOfDeposed(message, frame.cluster));
+            isHidden(*flight) || (frame.options.isOfStory && isOfDeposedLeader(message, frame.cluster));
         const bool isAwaited = !hidesDelayed && std::ranges::contains(frame.delayed, flight->id);
         if ((isOutOfPlace && !isAwaited) || isSpare || crossesOutWaiting(*flight, frame.cluster))
             unseen.push_back(flight->id);

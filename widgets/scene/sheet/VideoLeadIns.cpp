@@ -197,7 +197,7 @@ static raft::Text textOfFailedAttempts(const raft::BranchHistory& history, raft:
             candidates.insert(id);
         else if (const raft::Term term = now.server(id).persistent.currentTerm;
                  term > then.server(id).persistent.currentTerm)
-            overtaken = {QT_TRANSLATE_NOOP("text", "%1 has asked in vain, and so learnt of term %2."),
+            overtaken = {QT_TRANSLATE_NOOP("text", "%1 has asked for votes without success, and now knows of term %2."),
                          {now.nameOf(id), raft::number(term)}};
     }
     if (candidates.empty())
