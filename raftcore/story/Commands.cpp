@@ -532,7 +532,8 @@ Text Commands::duplicatesText(const std::vector<IndexedEntry>& committed) const 
 
 /// Empty unless the event's server has a retry in the place of this entry. "Lost" would seem to be about that one.
 static Text lossOfFirstTry(const Telling& telling, const IndexedEntry& lost) {
-    const Log* log = telling.host ? &telling.state().persistent.log : nullptr;
+    // Where rules are left out, nobody knows that it was never committed.
+    const Log* log = telling.host && telling.isSound ? &telling.state().persistent.log : nullptr;
     if (!log || !log->has(lost.index) || !log->at(lost.index).command() ||
         !areDuplicates(lost.entry, log->at(lost.index)))
         return {};
