@@ -16,8 +16,7 @@ public:
 
     /// The server that the action concerns; 0 when it concerns none, or several.
     static ServerId serverOf(const Cluster& cluster, const Action& action) {
-        if (action.is<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote,
-                      action::LeaveJoint, action::Transfer>())
+        if (isChangeOfMembers(action) || action.is<action::LeaveJoint, action::Transfer>())
             return cluster.leader();
         return visit(
             [&cluster](const auto& each) -> ServerId {

@@ -8,12 +8,10 @@ namespace raft::story {
 static constexpr const char* kWithoutWaiting = QT_TRANSLATE_NOOP("text", "A majority held it without waiting for %1.");
 
 Text durationText(Time took, Time before) {
-    constexpr Time kMillisecond = 1'000;
-    const auto rounded = [](Time time) { return number((time + kMillisecond / 2) / kMillisecond); };
     if (before > 0 && std::max(took, before) >= 2 * std::min(took, before))
         return {QT_TRANSLATE_NOOP("text", "That took %1 ms, and the write before it %2 ms."),
-                {rounded(took), rounded(before)}};
-    return {QT_TRANSLATE_NOOP("text", "That took %1 ms."), {rounded(took)}};
+                {wholeMilliseconds(took), wholeMilliseconds(before)}};
+    return {QT_TRANSLATE_NOOP("text", "That took %1 ms."), {wholeMilliseconds(took)}};
 }
 
 Text roleOfSlowDisks(const Telling& telling, const IndexedEntry& command) {

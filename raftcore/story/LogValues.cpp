@@ -47,7 +47,7 @@ bool needsValues(const BranchHistory& history, EventIndex from, EventIndex to) {
                                                           submit->command.kind == CommandKind::del)))
             return true;
         hasSnapshot = hasSnapshot || each.action.is<action::TakeSnapshot>();
-        changes += each.action.is<action::ChangeConfiguration, action::AddServer, action::RemoveServer>() ? 1 : 0;
+        changes += isChangeOfMembers(each.action) ? 1 : 0;
     }
     return hasSnapshot && changes < 2;
 }

@@ -207,4 +207,6 @@ std::string milliseconds(std::int64_t microseconds) {
     return (negative ? "-" : "") + asFigure(decimalText(static_cast<std::uint64_t>(size), 1000));
 }
 
+std::string wholeMilliseconds(std::int64_t microseconds) { return number((microseconds + 500) / 1000); }
+
 } // namespace raft

@@ -102,4 +102,7 @@ std::string hexadecimal(std::uint64_t value);
 /// A time in microseconds as milliseconds, for an argument: at most three decimals, no trailing zeros, `asFigure`.
 std::string milliseconds(std::int64_t microseconds);
 
+/// A duration in microseconds, rounded to whole milliseconds.
+std::string wholeMilliseconds(std::int64_t microseconds);
+
 } // namespace raft

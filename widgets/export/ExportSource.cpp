@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/ExportSource.h"
 
-#include "raftcore/simulation/actions/ClientActions.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/story/LogValues.h"

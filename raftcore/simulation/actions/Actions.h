@@ -27,4 +27,8 @@ struct KindsOf<ActionFamily> {
                  action::HoldGoroutine>;
 };
 
+inline bool isChangeOfMembers(const Action& action) {
+    return action.is<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote>();
+}
+
 } // namespace raft

@@ -102,10 +102,6 @@ bool isOf(const Action& action) {
     return action.is<Kinds...>();
 }
 
-bool isChangeOfMembers(const Action& action) {
-    return action.is<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote>();
-}
-
 constexpr auto kKindWords = std::to_array<KindWords>({
     {isChangeOfMembers, QT_TRANSLATE_NOOP("text", "a change of members"),
      QT_TRANSLATE_NOOP("text", " changes of members")},

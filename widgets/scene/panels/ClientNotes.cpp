@@ -22,11 +22,6 @@ constexpr raft::Time kNotableWait = 50'000;
 /// In characters.
 constexpr std::size_t kLongestCommand = 32;
 
-std::string wholeMilliseconds(raft::Time time) {
-    constexpr raft::Time kMillisecond = 1'000;
-    return raft::number((time + kMillisecond / 2) / kMillisecond);
-}
-
 raft::Text refusalOf(const raft::Request& request, const raft::Cluster& cluster) {
     if (request.hint == 0 || request.hint == request.server)
         return QT_TRANSLATE_NOOP("text", "refused");
@@ -40,7 +35,7 @@ bool isFailedSwap(const raft::Request& request) {
 
 raft::Text answerOf(const raft::SeenRequest& seen) {
     const raft::Result& result = seen.request.result;
-    const std::string time = wholeMilliseconds(seen.duration);
+    const std::string time = raft::wholeMilliseconds(seen.duration);
     const std::string value = raft::story::valueName(std::string(result.value.text()));
     const raft::CommandKind kind = seen.request.command->kind;
     if (kind == raft::CommandKind::get && result.kind != raft::ResultKind::value)
@@ -59,7 +54,7 @@ raft::Text answerOf(const raft::SeenRequest& seen) {
 }
 
 std::pair<raft::Text, NoteState> newsOfRequest(const raft::SeenRequest& seen, const raft::Cluster& cluster) {
-    const std::string time = wholeMilliseconds(seen.duration);
+    const std::string time = raft::wholeMilliseconds(seen.duration);
     switch (seen.request.status) {
     case raft::RequestStatus::waiting:
         return {{seen.duration < kNotableWait ? QT_TRANSLATE_NOOP("text", "waiting")
@@ -100,7 +95,7 @@ ClientNote noteOfRequests(Requests requests, const raft::Cluster& cluster, const
         //: After a number above 1
         asked = raft::number(requests.size()) + raft::asWords(QT_TRANSLATE_NOOP("text", " writes"));
         news = {QT_TRANSLATE_NOOP("text", "each OK within %1 ms"),
-                {wholeMilliseconds(std::ranges::max(requests, {}, &raft::SeenRequest::duration).duration)}};
+                {raft::wholeMilliseconds(std::ranges::max(requests, {}, &raft::SeenRequest::duration).duration)}};
     }
     //: %1 is a server, and %2 what a client has sent to it
     const raft::Text toServer(QT_TRANSLATE_NOOP("text", "client to %1: %2"), {cluster.nameOf(first.server), asked});
@@ -109,7 +104,7 @@ ClientNote noteOfRequests(Requests requests, const raft::Cluster& cluster, const
 }
 
 ClientNote noteOfOutage(const raft::Outage& outage, const Words& words) {
-    const std::string time = wholeMilliseconds(outage.duration);
+    const std::string time = raft::wholeMilliseconds(outage.duration);
     if (outage.isHandover)
         return {words.say(QT_TRANSLATE_NOOP("text", "handover")),
                 words.say({outage.isOver ? QT_TRANSLATE_NOOP("text", "writes paused for %1 ms")
