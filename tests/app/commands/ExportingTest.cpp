@@ -33,6 +33,7 @@ TEST_F(ExportingTest, EverythingBecomesAWebPageInAFolder) {
 TEST_F(ExportingTest, WithoutTheBrowsersProgramTheDialogSaysWhatToInstall) {
     const tests::WebFolder empty;
     const QPointer<QDialog> dialog = openDialog("a.html");
+    choosePurpose(*dialog, ExportPurpose::page);
     waitForRefresh();
     const auto* news = dialog->findChild<QLabel*>("news");
     EXPECT_TRUE(news->isVisible() && news->text().startsWith("To export pages, install")) << news->text().toStdString();
@@ -41,10 +42,19 @@ TEST_F(ExportingTest, WithoutTheBrowsersProgramTheDialogSaysWhatToInstall) {
     EXPECT_TRUE(dialog->findChild<QPushButton*>("export")->isEnabled());
 }
 
+TEST_F(ExportingTest, WithoutTheBrowsersProgramTheDialogOpensOnSlides) {
+    const tests::WebFolder empty;
+    const QPointer<QDialog> dialog = openDialog("a.pptx");
+    waitForRefresh();
+    EXPECT_EQ(dialog->findChild<ExportPurposes*>()->purpose(), ExportPurpose::slides);
+    EXPECT_TRUE(dialog->findChild<QPushButton*>("export")->isEnabled());
+}
+
 TEST_F(ExportingTest, AfterAFailedBuildTheDialogNamesItsLog) {
     tests::WebFolder web;
     const QString log = web.failBuild();
     const QPointer<QDialog> dialog = openDialog("a.html");
+    choosePurpose(*dialog, ExportPurpose::page);
     waitForRefresh();
     const auto* news = dialog->findChild<QLabel*>("news");
     EXPECT_TRUE(news->isVisible() && news->text().contains("failed. The file " + log)) << news->text().toStdString();

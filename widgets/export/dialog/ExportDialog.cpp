@@ -94,7 +94,7 @@ ExportDialog::ExportDialog(Session& session, const ViewState& view, std::vector<
     connect(frame_, &QSlider::valueChanged, this, &ExportDialog::showFrame);
     connect(purposes_, &QListWidget::currentRowChanged, this, &ExportDialog::followPurpose);
     connect(subjects_, &QComboBox::activated, this, &ExportDialog::chooseOffer);
-    purposes_->setPurpose(ExportPurpose::page);
+    purposes_->setPurpose(checkBrowserProgram() ? ExportPurpose::page : ExportPurpose::slides);
     setBusy(false);
     // Large text needs a larger dialog.
     constexpr double kUsualText = 17;
