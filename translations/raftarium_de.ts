@@ -29620,8 +29620,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 speichert ihn als Eintrag %2, obwohl ein anderer Eintrag %2 committet ist.</translation>
     </message>
     <message>
-        <source>Each new attempt raises its term.</source>
-        <translation>Jeder neue Versuch erhöht seinen Term.</translation>
+        <source>Each attempt raises its term.</source>
+        <translation>Jeder Versuch erhöht seinen Term.</translation>
     </message>
     <message>
         <source>%1 installs a newer snapshot, up to entry %2.</source>
@@ -31015,8 +31015,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 bitten um Stimmen, aber keiner von ihnen erreicht eine Mehrheit.</translation>
     </message>
     <message>
-        <source>Each new attempt raises their terms.</source>
-        <translation>Jeder neue Versuch erhöht ihre Terms.</translation>
+        <source>Each attempt raises their terms.</source>
+        <translation>Jeder Versuch erhöht ihre Terms.</translation>
     </message>
     <message>
         <source>No new leader was needed.</source>

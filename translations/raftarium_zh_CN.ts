@@ -29588,7 +29588,7 @@ Click to go to the event that wrote it.</source>
         <translation>%1 把它存为条目 %2，尽管另一个条目 %2 已经提交。</translation>
     </message>
     <message>
-        <source>Each new attempt raises its term.</source>
+        <source>Each attempt raises its term.</source>
         <translation>每尝试一次，它的任期就加一。</translation>
     </message>
     <message>
@@ -30983,7 +30983,7 @@ Click to go to the event that wrote it.</source>
         <translation>%1 请求投票，但谁也联系不到多数派。</translation>
     </message>
     <message>
-        <source>Each new attempt raises their terms.</source>
+        <source>Each attempt raises their terms.</source>
         <translation>每尝试一次，它们的任期就加一。</translation>
     </message>
     <message>

@@ -93,7 +93,7 @@ inline constexpr const char* kLeadsWithoutVote =
     QT_TRANSLATE_NOOP("text", "%1 no longer counts itself, but leads until that is committed.");
 inline constexpr const char* kIsNoVoter = QT_TRANSLATE_NOOP("text", "%1 is no longer a voter, and steps down.");
 inline constexpr const char* kCannotWin = QT_TRANSLATE_NOOP("text", "%1 asks for votes, but cannot win.");
-inline constexpr const char* kRaisesTerm = QT_TRANSLATE_NOOP("text", "Each new attempt raises its term.");
+inline constexpr const char* kRaisesTerm = QT_TRANSLATE_NOOP("text", "Each attempt raises its term.");
 inline constexpr const char* kGoesOn = QT_TRANSLATE_NOOP("text", "So the leader keeps changing.");
 //: The number is 4 or more
 inline constexpr const char* kGoesOnLong = QT_TRANSLATE_NOOP("text", "So it goes on, with %1 more leaders.");

@@ -316,7 +316,7 @@ Steps withFailuresAsOne(const Steps& steps, const Cluster& names) {
                         ? QT_TRANSLATE_NOOP("text", "%1 ask for votes, but neither reaches a majority.")
                         : QT_TRANSLATE_NOOP("text", "%1 ask for votes, but none of them reaches a majority."),
                     {serverNames(candidates, names)}};
-        addSentences(all.text, QT_TRANSLATE_NOOP("text", "Each new attempt raises their terms."));
+        addSentences(all.text, QT_TRANSLATE_NOOP("text", "Each attempt raises their terms."));
         return all;
     });
 }

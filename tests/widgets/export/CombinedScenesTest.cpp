@@ -402,7 +402,7 @@ TEST_F(CombinedScenes, AVideoSaysHowAServerHasLearntOfATerm) {
         170);
     EXPECT_TRUE(has(textsOfGif(), "S2 has asked for votes without success, and now knows of term 5."))
         << raft::listOf(textsOfGif(), "\n");
-    EXPECT_TRUE(has(textsOfGif(), "Each new attempt raises its term."));
+    EXPECT_TRUE(has(textsOfGif(), "Each attempt raises its term."));
 }
 
 TEST_F(CombinedScenes, ALocalReadIsSeenWithoutMessages) {

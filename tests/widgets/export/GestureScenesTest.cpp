@@ -148,7 +148,7 @@ TEST_F(GestureScenes, AVideoSaysWhyTheTermOfAnIsolatedServerRises) {
     act(write(300, "x=1") + R"(, {"at": 400, "do": "partition", "groups": [[4]]}, )" + write(420, "x=2") +
             R"(, {"at": 1100, "do": "healAll"}, )" + write(1'900, "x=3"),
         330, 4);
-    expectEverywhere("Each new attempt raises its term.");
+    expectEverywhere("Each attempt raises its term.");
     EXPECT_TRUE(has(textsOfGif(), "by now, while S3 still leads term 1.")) << raft::listOf(textsOfGif(), "\n");
     EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a returning server that unseats the leader");
 }

@@ -429,7 +429,7 @@ TEST_F(LongerScenes, AShortVideoKeepsAFailedElectionAndACommitButNoStraggler) {
            {"event": 142, "time": 1094822, "do": "healAll"},
            {"event": 172, "time": 1394663, "do": "submit", "server": "leader", "command": "set lamp on"})",
         186, 4);
-    for (const char* words : {"Each new attempt raises its term.", "door=shut and lamp=on are committed."})
+    for (const char* words : {"Each attempt raises its term.", "door=shut and lamp=on are committed."})
         EXPECT_TRUE(has(textsOfGif(), words)) << raft::listOf(textsOfGif(), "\n");
     EXPECT_FALSE(has(texts(), "S2 has caught up"));
     EXPECT_TRUE(has(textsOfGif(), "cannot win term 4."));
