@@ -333,8 +333,10 @@ Picture SheetMaker::stageOfSlide(const SlideLayout& slide, const Canvas& canvas)
     if (needsKey) {
         const StageLayout places = stageLayout(*frame_, above, surroundings_);
         const double bottom = places.seats.front().center.y - places.sizes.edge;
-        MessageKey(*state_.key, fontSize, canvas)
-            .draw(sketch, {fontSize / 2, 0, places.rows->labels.x - fontSize, bottom});
+        const MessageKey key(*state_.key, fontSize, canvas);
+        // The words of the bracket can reach as far as the lanes.
+        const double width = std::max(key.size().width, places.rows->lanes.right() - fontSize);
+        key.draw(sketch, {fontSize / 2, 0, std::min(width, places.rows->labels.x - fontSize), bottom});
     }
     if (state_.clients) {
         // The shade of a partition reaches beyond the stage.

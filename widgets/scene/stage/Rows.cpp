@@ -194,7 +194,7 @@ private:
                                       QT_TRANSLATE_NOOP("text", "committed, except dashed entries")}) {
                 // In a figure, nothing stands above the lanes.
                 if (fits(canvas_.words.say(exact), font,
-                         right - (facts_.hasArrows ? layout_.area.x : rows_.labels.x)) ||
+                         right - (facts_.hasArrows ? layout_.area.x : rows_.lanes.right())) ||
                     (frame_.isFigure() && fits(canvas_.words.say(exact), font, layout_.area.width)))
                     text = canvas_.words.say(exact);
             }
