@@ -132,10 +132,15 @@ void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, cons
         const bool isStep = std::ranges::count(story, caption.moment.events - 1, &raft::StoryStep::event) > 0;
         room -= !isStep && room > 0 ? 1 : 0;
     }
+    const Story whole = story;
     raft::shortenForPictures(story, room, kept);
-    // A seventh panel would stand alone in its row.
-    if (story.size() == kMostPanels + 1 && captions.empty())
-        raft::shortenForPictures(story, kMostPanels, kept);
+    if (story.size() <= kMostPanels || !captions.empty())
+        return;
+    Story usual = whole;
+    raft::shortenForPictures(usual, kMostPanels, kept);
+    // Further panels can cost a third of a page. A seventh would stand alone in its row.
+    if (story.size() == kMostPanels + 1 || raft::tellsAsMuch(usual, story, whole))
+        story = std::move(usual);
 }
 
 /// If a video is short of time, the outcome is a better end than how things stand after it.

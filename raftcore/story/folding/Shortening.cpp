@@ -303,6 +303,9 @@ static bool isSnapshotForReturn(const StoryStep& action, const StoryStep& next) 
            std::ranges::contains(next.servers, action.servers.front());
 }
 
+/// Whether the next text names this step if it has no picture.
+static bool canBeNamed(const StoryStep& step) { return step.isAction() || !shortestTextOf(step).empty(); }
+
 /// For each of the `shown` steps, those of `all` since the picture before it that its text will have to name.
 static std::vector<Steps> namedBefore(const Steps& shown, const Steps& all) {
     std::vector<Steps> named(shown.size());
@@ -311,11 +314,14 @@ static std::vector<Steps> namedBefore(const Steps& shown, const Steps& all) {
         const bool setsScene = step == all.begin() && step->kind == Kind::leader;
         if (step->event == shown[next].event)
             ++next;
-        else if (!setsScene && (step->isAction() || !shortestTextOf(*step).empty()))
+        else if (!setsScene && canBeNamed(*step))
             named[next].push_back(*step);
     }
     return named;
 }
+
+/// With this many sentences, a text is too long for one picture.
+static constexpr std::size_t kCrowded = 5;
 
 /// The number of sentences in the longest text, with those for the steps that it names.
 static std::size_t longestTextOf(const Steps& shown, const Steps& all) {
@@ -340,7 +346,6 @@ static bool canSparePicture(const Steps& shown, const std::vector<Steps>& named,
 
 /// Gives one step's picture to a step that crowds another text. Empty if no exchange shortens the longest text.
 static Steps withShorterLongestText(const Steps& shown, const Steps& all, const std::set<EventIndex>& kept) {
-    constexpr std::size_t kCrowded = 5;
     const std::size_t before = longestTextOf(shown, all);
     if (before < kCrowded)
         return {};
@@ -416,6 +421,15 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
     }
     for (Steps better; !(better = withShorterLongestText(steps, all, kept)).empty();)
         steps = better;
+}
+
+bool tellsAsMuch(const std::vector<StoryStep>& fewer, const std::vector<StoryStep>& more,
+                 const std::vector<StoryStep>& all) {
+    const auto isTold = [&fewer](const StoryStep& each) {
+        return canBeNamed(each) || std::ranges::contains(fewer, each.event, &StoryStep::event);
+    };
+    return std::ranges::all_of(more, isTold) &&
+           longestTextOf(fewer, all) <= std::max(kCrowded - 1, longestTextOf(more, all));
 }
 
 } // namespace raft

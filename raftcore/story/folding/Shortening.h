@@ -33,6 +33,11 @@ void shorten(std::vector<StoryStep>& steps, std::size_t most, const std::set<Eve
 /// the outcome right after it, before any outcome is left out. Texts that name many steps are avoided.
 void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const std::set<EventIndex>& kept);
 
+/// Compares two choices of pictures from `all`. True if the smaller one leaves nothing of the larger one untold, and
+/// crowds no text for that.
+bool tellsAsMuch(const std::vector<StoryStep>& fewer, const std::vector<StoryStep>& more,
+                 const std::vector<StoryStep>& all);
+
 /// How many steps an export shows at most by itself. Nobody wants to see each of a run's random faults.
 inline std::size_t mostProposedSteps(const Cluster& end) { return end.weather().isCalm() ? 100 : 16; }
 
