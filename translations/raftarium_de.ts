@@ -31627,14 +31627,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Seine Platte hat Term, Stimme und Log behalten, aber nicht seinen Commit-Index.</translation>
     </message>
     <message>
-        <source>The stopped %1 still counts.</source>
-        <translation>Der gestoppte Server %1 zählt weiter mit.</translation>
-    </message>
-    <message>
-        <source>The stopped %1 still count.</source>
-        <translation>Die gestoppten Server %1 zählen weiter mit.</translation>
-    </message>
-    <message>
         <source>%1 reaches both majorities again.</source>
         <translation>%1 erreicht wieder beide Mehrheiten.</translation>
     </message>
@@ -32964,10 +32956,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 löscht %3 wegen eines Konflikts und übernimmt %2.</translation>
     </message>
     <message>
-        <source>The command</source>
-        <translation>Der Befehl</translation>
-    </message>
-    <message>
         <source>%2 is down, and the disk of %1 is full.</source>
         <translation>%2 ist ausgefallen, und die Platte von %1 ist voll.</translation>
     </message>
@@ -32995,6 +32983,30 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Both majorities agree, so %1 appends the new configuration.</source>
         <translation>Beide Mehrheiten stimmen zu, also hängt %1 die neue Konfiguration an.</translation>
+    </message>
+    <message>
+        <source>The compare-and-set</source>
+        <translation>Das Compare-and-Set</translation>
+    </message>
+    <message>
+        <source>With an entry of the new term, %1 is committed.</source>
+        <translation>Mit einem Eintrag des neuen Terms ist %1 committet.</translation>
+    </message>
+    <message>
+        <source>A client&apos;s %1 is committed.</source>
+        <translation>Der Befehl %1 eines Clients ist committet.</translation>
+    </message>
+    <message>
+        <source>The stopped %1 are still voters.</source>
+        <translation>Die gestoppten Server %1 sind weiter Wähler.</translation>
+    </message>
+    <message>
+        <source>The stopped %1 is still a voter.</source>
+        <translation>Der gestoppte Server %1 ist weiter Wähler.</translation>
+    </message>
+    <message>
+        <source>A higher term has deposed %1.</source>
+        <translation>Wegen eines höheren Terms ist %1 zurückgetreten.</translation>
     </message>
 </context>
 </TS>

@@ -31595,14 +31595,6 @@ Click to go to the event that wrote it.</source>
         <translation>它的磁盘保留了任期、投票和日志，但没有保留提交索引。</translation>
     </message>
     <message>
-        <source>The stopped %1 still counts.</source>
-        <translation>已停止的 %1 仍然计入。</translation>
-    </message>
-    <message>
-        <source>The stopped %1 still count.</source>
-        <translation>已停止的 %1 仍然计入。</translation>
-    </message>
-    <message>
         <source>%1 reaches both majorities again.</source>
         <translation>%1 又能联系到两个多数派了。</translation>
     </message>
@@ -32932,10 +32924,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 因冲突删除 %3，并接收 %2。</translation>
     </message>
     <message>
-        <source>The command</source>
-        <translation>该命令</translation>
-    </message>
-    <message>
         <source>%2 is down, and the disk of %1 is full.</source>
         <translation>%2 已停机，而 %1 的磁盘已满。</translation>
     </message>
@@ -32963,6 +32951,30 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Both majorities agree, so %1 appends the new configuration.</source>
         <translation>新旧两个多数派都已同意，于是 %1 追加新配置。</translation>
+    </message>
+    <message>
+        <source>The compare-and-set</source>
+        <translation>该比较并交换命令</translation>
+    </message>
+    <message>
+        <source>With an entry of the new term, %1 is committed.</source>
+        <translation>有了新任期的条目，%1 已提交。</translation>
+    </message>
+    <message>
+        <source>A client&apos;s %1 is committed.</source>
+        <translation>客户端的 %1 已提交。</translation>
+    </message>
+    <message>
+        <source>The stopped %1 are still voters.</source>
+        <translation>已停止的 %1 仍是投票成员。</translation>
+    </message>
+    <message>
+        <source>The stopped %1 is still a voter.</source>
+        <translation>已停止的 %1 仍是投票成员。</translation>
+    </message>
+    <message>
+        <source>A higher term has deposed %1.</source>
+        <translation>更高的任期已使 %1 退位。</translation>
     </message>
 </context>
 </TS>

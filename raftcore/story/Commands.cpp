@@ -298,7 +298,8 @@ void Commands::tellArrival(const Telling& telling, const IndexedEntry& command, 
         const Text shortfall = shortfallOf(cluster, id, MessageKind::appendEntries);
         ServerSet reached = reachOf(cluster, id, MessageKind::appendEntries);
         reached.erase(id);
-        open.awaited = shortfall.source == kReachesOnly ? reached : ServerSet();
+        const bool isJoint = !cluster.server(id).configuration.outgoing.empty();
+        open.awaited = shortfall.source == kReachesOnly || isJoint ? reached : ServerSet();
         addSentences(text, {open.awaited.empty() ? kOnlyAppends : kCopiesOnlyTo,
                             {telling.name(), serverNames(open.awaited, cluster)}});
         const Text unconfirmed = shortfall.source == kHearsOnly ? unconfirmedText(telling, command.index) : Text();

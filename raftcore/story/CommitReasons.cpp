@@ -75,9 +75,7 @@ Text roleOfAbsentCopies(const Telling& telling) {
     }
     if (absent.empty() || state.configuration.isMajority(reached))
         return {};
-    return {QT_TRANSLATE_NOOP(
-                "text", "What %2 stored earlier still counts for the majority, although %1 no longer reaches %2."),
-            {telling.name(), serverNames(absent, telling.cluster)}};
+    return {kAbsentCopyCounts, {telling.name(), serverNames(absent, telling.cluster)}};
 }
 
 Text roleOfOwnTerm(const Telling& telling) {

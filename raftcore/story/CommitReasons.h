@@ -8,6 +8,8 @@
 namespace raft::story {
 
 inline constexpr const char* kSwapSucceeds = QT_TRANSLATE_NOOP("text", "%1 succeeds, so %2 is now %4.");
+inline constexpr const char* kAbsentCopyCounts = QT_TRANSLATE_NOOP(
+    "text", "What %2 stored earlier still counts for the majority, although %1 no longer reaches %2.");
 inline constexpr const char* kOwnTermCommits =
     QT_TRANSLATE_NOOP("text", "A majority holds an entry of the leader's own term, and that commits all before it.");
 

@@ -359,11 +359,11 @@ void Details::tellFirsts(const Telling& telling) {
             telling.state().persistent.log.lastIndex() < telling.cluster.committed().lastIndex())
             return;
         told_.push_back(reason);
-        // The last message of a leader that has crashed or stepped down is there by chance, and any fault breaks a
-        // pipeline.
+        // The last message of a leader that has crashed or stepped down is there by chance, and so is a snapshot that
+        // it has sent twice. Any fault breaks a pipeline.
         const Host* sender = telling.cluster.findHost(telling.sender());
-        const bool isByChance =
-            (reason == Reason::appendRefusedOldTerm && sender && !leads(*sender)) || reason == Reason::pipelineBroken;
+        const bool isByChance = (reason == Reason::appendRefusedOldTerm && sender && !leads(*sender)) ||
+                                reason == Reason::snapshotKnown || reason == Reason::pipelineBroken;
         telling.tell(StoryKind::detail, textOf(sentence, telling), {telling.host->id()}).isMinor =
             isByChance && !steeredIn_;
     };

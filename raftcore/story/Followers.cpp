@@ -286,6 +286,13 @@ static Text searchText(const Because& stepBack, bool isSecond, Index first, cons
     return text;
 }
 
+/// Whether a snapshot from the event's server gets to this follower, and is not refused for its term.
+static bool canTakeSnapshot(const Host& follower, const Telling& telling) {
+    return follower.isActive() &&
+           follower.server.state().persistent.currentTerm <= telling.state().persistent.currentTerm &&
+           explaining::passes(telling.cluster, MessageKind::installSnapshot, telling.host->id(), follower.id());
+}
+
 void Followers::observeLeader(const Telling& telling) {
     const ServerState& state = telling.state();
     const std::uint16_t marks = telling.event.record.marks;
@@ -319,7 +326,7 @@ void Followers::observeLeader(const Telling& telling) {
         if (isBack && repair.stepsBack == 0)
             repair.searchedFrom = because.values[of::PeerIndex::before];
         const std::vector<std::string> names{telling.name(), telling.cluster.nameOf(peer)};
-        if (!isBack && follower->isActive() && !std::exchange(repair.getsSnapshot, true))
+        if (!isBack && canTakeSnapshot(*follower, telling) && !std::exchange(repair.getsSnapshot, true))
             telling.tell(
                 StoryKind::snapshot,
                 {QT_TRANSLATE_NOOP("text",

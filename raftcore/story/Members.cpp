@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/actions/Actions.h"
 #include "raftcore/story/ActionSteps.h"
+#include "raftcore/story/CommitReasons.h"
 
 #include <algorithm>
 #include <array>
@@ -326,6 +327,18 @@ static std::vector<std::string> namesOfChange(const Configuration& before, const
     return {serverNames(next.voters, cluster), nameOf(added), nameOf(removed)};
 }
 
+static Text stoppedVotersText(const Configuration& members, const Cluster& cluster) {
+    ServerSet stopped;
+    for (const Host& host : cluster.hosts()) {
+        if (host.stopped && members.voters.contains(host.id()))
+            stopped.insert(host.id());
+    }
+    if (stopped.empty())
+        return {};
+    return counted(stopped.size(), kStoppedIsVoter, QT_TRANSLATE_NOOP("text", "The stopped %1 are still voters."),
+                   {serverNames(stopped, cluster)});
+}
+
 void Members::followCommits(const Telling& telling) {
     const Log& log = telling.cluster.committed();
     for (Index index = std::max(searched_, log.baseIndex()) + 1; index <= log.lastIndex(); ++index) {
@@ -363,15 +376,8 @@ void Members::followCommits(const Telling& telling) {
             addSentences(text, {kMajorityIsNow,
                                 {number(next->votesNeeded()), number(next->voters.size()), number(earlier / 2 + 1),
                                  number(earlier)}});
-        ServerSet stopped;
-        for (const Host& host : telling.cluster.hosts()) {
-            if (host.stopped && next->voters.contains(host.id()))
-                stopped.insert(host.id());
-        }
-        if (!stopped.empty())
-            addSentences(text, counted(stopped.size(), QT_TRANSLATE_NOOP("text", "The stopped %1 still counts."),
-                                       QT_TRANSLATE_NOOP("text", "The stopped %1 still count."),
-                                       {serverNames(stopped, telling.cluster)}));
+        const Text absent = roleOfAbsentCopies(telling);
+        addSentences(text, absent.empty() ? stoppedVotersText(*next, telling.cluster) : absent);
         telling.tell(StoryKind::configuration, std::move(text), serversWith(0, next->voters));
     }
     searched_ = log.lastIndex();

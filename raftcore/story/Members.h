@@ -32,6 +32,7 @@ inline constexpr const char* kChangeCommitted =
 inline constexpr const char* kIsRemoved = QT_TRANSLATE_NOOP("text", "%1 is removed.");
 inline constexpr const char* kHasReplaced = QT_TRANSLATE_NOOP("text", "%2 has replaced %3.");
 inline constexpr const char* kAreRemoved = QT_TRANSLATE_NOOP("text", "%1 are removed.");
+inline constexpr const char* kStoppedIsVoter = QT_TRANSLATE_NOOP("text", "The stopped %1 is still a voter.");
 inline constexpr const char* kChangeIsStuck = QT_TRANSLATE_NOOP("text", "%1 cannot commit the change.");
 inline constexpr const char* kMajorityIsNow = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2, not %3 of %4.");
 

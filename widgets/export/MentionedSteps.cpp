@@ -4,6 +4,7 @@
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/folding/FoldedActions.h"
+#include "raftcore/story/folding/FoldedElections.h"
 #include "raftcore/story/folding/Shortening.h"
 #include "raftcore/story/folding/StepTexts.h"
 #include "widgets/text/Catalogue.h"
@@ -79,6 +80,18 @@ raft::Text withoutAsidesOf(const raft::StoryStep& step, raft::Text text) {
         return std::ranges::count(own, each) > 0;
     });
     return text;
+}
+
+/// Whether a leader has stepped down in an earlier term than the picture of `next` shows.
+bool isLongPast(const raft::StoryStep& step, const raft::StoryStep& next) {
+    if (step.kind != raft::StoryKind::stepsDown)
+        return false;
+    if (next.kind != raft::StoryKind::leader)
+        return next.text.source == raft::story::kAsksAgain;
+    // Both texts have the term as their second argument.
+    return step.servers.front() == next.servers.front() ||
+           (raft::story::tellsWhoDeposes(step.text) && next.text.arguments.size() > 1 &&
+            step.text.arguments[1] != next.text.arguments[1]);
 }
 
 class Mentioner {
@@ -202,8 +215,7 @@ private:
             else if (listing(*each).isCaption)
                 said = raft::sideBySide(raft::sideBySide(said, pictureWords().say(std::exchange(text, {}))),
                                         listing(*each).text);
-            else if (each->kind == Kind::stepsDown && step.kind == Kind::leader &&
-                     each->servers.front() == step.servers.front())
+            else if (isLongPast(*each, step))
                 raft::addSentences(text, raft::pastStepDownOf(*each));
             else if (const raft::Text mention = withoutAsidesOf(step, raft::mentionOf(*each, step, named.size() == 1));
                      mention != raft::firstSentenceOf(step.text))
@@ -212,6 +224,13 @@ private:
         if (listing(step).isCaption)
             return raft::sideBySide(pictureWords().say(text), listing(step).text);
         raft::Text own = raft::afterOtherSentences(raft::briefTextOf(step));
+        // The request has just said who is to leave.
+        if (std::ranges::any_of(named, [](const auto* each) {
+                return each->isAction() && raft::story::says(each->text, raft::story::kBeginsJointInShort);
+            }))
+            std::erase_if(own.next, [](const raft::Text& each) {
+                return each.source == raft::story::kIsRemoved || each.source == raft::story::kHasReplaced;
+            });
         // Right after its refusal, "the change" would be the one that was refused.
         if (own.source == raft::story::kChangeCommitted && std::ranges::any_of(text.next, raft::story::isChangeRefusal))
             own.source = QT_TRANSLATE_NOOP("text", "Then the earlier change is committed: %1 are the voters.");

@@ -177,6 +177,26 @@ void tellWritesDuringChange(Steps& steps) {
     }
 }
 
+void tellMajorityBeforeFault(Steps& steps) {
+    StoryStep* end = nullptr;
+    bool hasFault = false;
+    for (StoryStep& step : steps) {
+        if (step.text.source == kEndsJoint && !says(step.text, kLeadsWithoutVote))
+            std::tie(end, hasFault) = std::pair(&step, false);
+        hasFault = hasFault || step.kind == Kind::action;
+        if (step.text.source != kChangeCommitted)
+            continue;
+        const auto majority = std::ranges::find(step.text.next, std::string_view(kMajorityIsNow), &Text::source);
+        if (end && hasFault && majority != step.text.next.end()) {
+            addSentences(end->text, *majority);
+            step.text.next.erase(majority);
+            // "Now a voter" would be just as late.
+            step.text.arguments[1].clear();
+        }
+        end = nullptr;
+    }
+}
+
 void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned) {
     bool isDisturbed = true;
     StoryStep* end = nullptr;

@@ -126,6 +126,18 @@ static void addRefusal(Steps& later, const StoryStep& refusal) {
         addSentences(victory->text, {kWasRefused, {refused->candidate, refused->lacked, refused->term}});
 }
 
+/// Whether the step before a refusal begins the election of a later term. The picture of the refusal would be of that.
+static bool isOvertaken(const StoryStep& refusal, const StoryStep& before) {
+    const std::optional<Refused> refused = refusedIn(refusal);
+    const Text& text = before.text;
+    const bool beginsElection =
+        text.source == kTriesAfterFailure || text.source == kAsksForVotes || text.source == kHearsNoLeader;
+    // These are the point of a run.
+    const bool isRare =
+        says(refusal.text, kTermIsUseless) || says(refusal.text, kHasOlderTerm) || says(refusal.text, kEndsInOlderTerm);
+    return refused && beginsElection && !isRare && std::stoull(refused->term) < std::stoull(text.arguments[1]);
+}
+
 bool endsWithSplitVote(StepRun steps) {
     const auto last = std::find_if(steps.rbegin(), steps.rend(),
                                    [](const StoryStep& each) { return each.kind != StoryKind::election; });
@@ -140,10 +152,11 @@ Steps withoutAttempts(const Steps& steps) {
         const StoryStep& step = steps[i];
         // A transfer that has had to wait would otherwise look like an election that deposes the leader.
         const bool hasWaited = step.text.source == kTakesOverLate ||
-                               (step.text.source == kTakesOver && i > 0 && steps[i - 1].kind == StoryKind::caughtUp);
+                               (step.text.source == kTakesOver && i > 0 && steps[i - 1].text.source != kTransfers);
         // After such a read, the election that the returning server loses is only the way back to normal.
+        const bool isAside = i > read || (i > 0 && isOvertaken(step, steps[i - 1]));
         const bool isAttempt = (step.kind == StoryKind::election && !hasWaited) ||
-                               (step.kind == StoryKind::noWinner && (!isRefusedForItsLog(step) || i > read));
+                               (step.kind == StoryKind::noWinner && (!isRefusedForItsLog(step) || isAside));
         const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == StoryKind::action;
         const bool failsByHand = step.kind == StoryKind::noWinner && hasTimeoutByHand(StepRun(steps).first(i));
         // It would read as if the chosen server refused the handover.

@@ -174,7 +174,7 @@ Steps withArrivalsInCommits(const Steps& steps, const IsPinned& isPinned) {
                 if (aside.source == kSwapSucceeds || aside.source == kSwapFindsOther ||
                     aside.source == kSwapFindsNothing)
                     //: The subject of a sentence about what a compare-and-set does
-                    aside.arguments.front() = asWords(QT_TRANSLATE_NOOP("text", "The command"));
+                    aside.arguments.front() = asWords(QT_TRANSLATE_NOOP("text", "The compare-and-set"));
             }
         }
         return all;
@@ -352,7 +352,8 @@ void leaveOutKnownObstacle(StoryStep& step, const StoryStep& before) {
     std::vector<Text>& asides = step.text.next;
     // The fewest words for other steps leave it out.
     const bool keepsReason = before.text.source == kChangeIsStuck || says(before.text, kHeartbeatsGoOn);
-    if (keepsReason && step.kind == Kind::stuck && asides.size() > 1 && asides.front().source == kOnlyAppends &&
+    if (keepsReason && step.kind == Kind::stuck && asides.size() > 1 &&
+        (asides.front().source == kOnlyAppends || asides.front().source == kCopiesOnlyTo) &&
         std::ranges::contains(before.text.next, asides[1]))
         asides.resize(1);
 }
@@ -532,6 +533,7 @@ std::vector<StoryStep> folded(std::vector<StoryStep> steps, const Cluster& end, 
     steps = withReceiversAsOne(steps, kRefusesOvertaken, kRefuseOvertaken, end, isPinned);
     steps = withWholeChanges(withoutEarlierMistakes(steps, isPinned), isPinned);
     foldRoutineEndsOfJoint(steps, isPinned);
+    tellMajorityBeforeFault(steps);
     steps = withSnapshotsAsOne(withoutRepeatedChecks(steps, isPinned), end, isPinned);
     dropFirstCandidacy(steps, isPinned);
     const bool isSubject = isAboutElections(steps);
@@ -637,6 +639,10 @@ void endOnStanding(std::vector<StoryStep>& steps, const Cluster& end) {
         return;
     if (const Text first = firstSentenceOf(standing);
         !steps.empty() && std::count(steps.back().text.next.begin(), steps.back().text.next.end(), first) > 0)
+        return;
+    // The last fault has said that already, and has said why.
+    if (!steps.empty() && steps.back().kind == Kind::action && says(steps.back().text, kCannotCommit) &&
+        prospectOf(end) == Prospect::leaderLacksMajority)
         return;
     const auto hasAllCommitted = [&end](const Host& host) {
         const Log& log = host.server.state().persistent.log;

@@ -62,7 +62,7 @@ Keeping keepingOf(const StoryStep& step) {
     // Without its failure, a change would seem to have been made.
     if (step.isAction() || tellsSending(step.text) || tellsSendingAndCommit(step) ||
         step.text.source == kChangeIsStuck || tellsOutcomeOfRetry(step.text) || tellsAnswerToRead(step) ||
-        step.kind == Kind::violation)
+        step.kind == Kind::violation || says(step.text, kOwnTermCommits))
         return Keeping::longest;
     // Without the last, the wrong servers would seem to vote, or to win, in what disturbs a change.
     if (step.text.source == kLosesQuorum || says(step.text, kWaitsForNewEntry) ||
@@ -239,10 +239,14 @@ static Text shortRefusalOf(const StoryStep& step) {
 static Text shortChangeOf(const StoryStep& step) {
     Text text = step.text;
     // Later steps count on another number of votes. A leader that has removed itself steps down with the commit.
-    std::erase_if(text.next, [](const Text& each) {
-        return each.source == kMajorityIsNow
-                   ? each.arguments[0] == each.arguments[2]
-                   : each.source != kChangeNeedsBoth && each.source != kVotersAfterJoint && each.source != kIsNoVoter;
+    const auto isLarger = [](const Text& each) {
+        return each.source == kMajorityIsNow && std::stoull(each.arguments[0]) > std::stoull(each.arguments[2]);
+    };
+    static constexpr std::array kKept{kChangeNeedsBoth, kVotersAfterJoint, kIsNoVoter, kAbsentCopyCounts};
+    std::erase_if(text.next, [needsMore = std::ranges::any_of(text.next, isLarger)](const Text& each) {
+        return each.source == kMajorityIsNow    ? each.arguments[0] == each.arguments[2]
+               : each.source == kStoppedIsVoter ? !needsMore
+                                                : !std::ranges::contains(kKept, each.source);
     });
     return withDifferenceOfVoters(text);
 }
@@ -256,10 +260,11 @@ static Text shortEndOfJointOf(const StoryStep& step) {
     if (says(step.text, kLeadsWithoutVote))
         text = {QT_TRANSLATE_NOOP("text", "%1 no longer counts itself, but leads until the change is committed."),
                 step.text.arguments};
-    if (const auto commit = std::ranges::find(step.text.next, std::string_view(kIsCommitted), &Text::source);
-        commit != step.text.next.end())
-        addSentences(text, *commit);
-    return text;
+    for (const Text& each : step.text.next) {
+        if (each.source == kIsCommitted || each.source == kMajorityIsNow)
+            addSentences(text, each);
+    }
+    return withDifferenceOfVoters(text);
 }
 
 static Text shortVictoryOf(const StoryStep& step) {
@@ -283,7 +288,8 @@ static bool needsItsAsides(const StoryStep& step) {
            says(step.text, kTermIsTaken) || says(step.text, kWinsTooLate) || says(step.text, kWinsByOpenChange) ||
            says(step.text, kDeletesAndTakes) || says(step.text, kAvoidsStaleRead) ||
            (step.kind == Kind::read && says(step.text, kChecksLeadership)) || says(step.text, kWasQueued) ||
-           says(step.text, kSwapFindsNothing) || says(step.text, kSwapFindsOther) ||
+           (step.kind == Kind::committed && says(step.text, kAbsentCopyCounts)) || says(step.text, kSwapFindsNothing) ||
+           says(step.text, kSwapFindsOther) ||
            std::any_of(step.text.next.begin(), step.text.next.end(), isChangeRefusal);
 }
 
@@ -351,6 +357,9 @@ Text shortestTextOf(const StoryStep& step) {
         text = commitOf(step);
     if (step.kind == Kind::committed && tellsSending(text))
         return step.text.next.front();
+    // It has been said to wait for that entry.
+    if (text.source == kIsCommitted && says(step.text, kOwnTermCommits))
+        text.source = QT_TRANSLATE_NOOP("text", "With an entry of the new term, %1 is committed.");
     // A later command can fail because of it.
     if (step.kind == Kind::committed && !step.text.next.empty() && step.text.next.back().source == kSwapSucceeds)
         addSentences(text, step.text.next.back());
@@ -481,6 +490,9 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         return briefTextOf(step);
     if (isAlone && tellsSendingAndCommit(step))
         return firstSentenceOf(step.text);
+    // Nothing else says where the command comes from.
+    if (step.text.source == kOneCommitted && shortestTextOf(step) == commitOf(step))
+        return {QT_TRANSLATE_NOOP("text", "A client's %1 is committed."), commitOf(step).arguments};
     // In the next picture, it may lack nothing any more.
     if (step.text.source == kInstallsSnapshot)
         return {QT_TRANSLATE_NOOP("text", "%1 installs the snapshot up to entry %2."), step.text.arguments};

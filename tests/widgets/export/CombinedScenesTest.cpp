@@ -292,7 +292,8 @@ TEST_F(CombinedScenes, AFigureNotesALongWaitTwice) {
 
 TEST_F(CombinedScenes, ASplitNamesTheServerThatTheLargerSideLacks) {
     actSplitDuringMaintenance();
-    expectEverywhere("Without S5, the other side has no majority either.");
+    EXPECT_TRUE(has(texts(), "Without S5, the other side has no majority either."));
+    expectEverywhere("Without S5, ");
 }
 
 TEST_F(CombinedScenes, AVideoSaysWhyACandidateCannotWin) {
@@ -447,12 +448,12 @@ TEST_F(CombinedScenes, AnOldValueBesideACatchUpIsExplained) {
 
 TEST_F(CombinedScenes, ACompareAndSetIsQuotedOnceInItsStep) {
     actSwapsAfterPause();
-    EXPECT_TRUE(has(texts(), "and it is committed. The command succeeds, so lock is now “bob”."));
+    EXPECT_TRUE(has(texts(), "and it is committed. The compare-and-set succeeds, so lock is now “bob”."));
 }
 
 TEST_F(CombinedScenes, AFullVideoKeepsTheFallOfTheOnlyLeader) {
     actTwoCutsAroundRemoval();
-    EXPECT_TRUE(has(textsOfGif(), "S3 has had to step down.")) << raft::listOf(textsOfGif(), "\n");
+    EXPECT_TRUE(has(textsOfGif(), "A higher term has deposed S3.")) << raft::listOf(textsOfGif(), "\n");
     expectEverywhere("db=east is committed.");
 }
 

@@ -84,7 +84,7 @@ TEST_F(ElectionScenes, TheCommitOfALearnerIsNotCountedAsAJointOne) {
             counted.insert(joint->index);
     }
     EXPECT_EQ(counted, std::set<raft::Index>{2});
-    EXPECT_TRUE(has(texts(), "A majority is now 3 of 4, not 2 of 3. The stopped S1 still counts."));
+    EXPECT_TRUE(has(texts(), "A majority is now 3 of 4, not 2 of 3. The stopped S1 is still a voter."));
     EXPECT_TRUE(has(textsOfGif(), "A majority is now 3 of 4."));
 }
 

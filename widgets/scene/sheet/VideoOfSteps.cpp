@@ -56,15 +56,22 @@ raft::EventIndex beginningOf(const raft::BranchHistory& history, raft::EventInde
     return history.first(from, step, {kBeginnings}).value_or(from);
 }
 
-/// If the step of this moment is cut, the only crown would vanish without a word. Empty unless it does.
+/// If the step of this moment is cut, the newest crown would vanish without a word. Empty unless it does.
 raft::Text fallOfLeader(const raft::BranchHistory& history, raft::EventIndex events) {
     const raft::EventRecord last = history.record(events - 1);
     if ((last.marks & raft::mark::kStepDown) == 0)
         return {};
     const raft::Cluster then = history.stateAfter(events);
-    return then.leader() == 0
-               ? raft::Text(QT_TRANSLATE_NOOP("text", "%1 has had to step down."), {then.nameOf(last.server)})
-               : raft::Text();
+    const auto termOf = [](const raft::Cluster& cluster, raft::ServerId id) {
+        return cluster.server(id).persistent.currentTerm;
+    };
+    const raft::Term led = termOf(history.stateAfter(events - 1), last.server);
+    // An older leader that is paused or cut off is no successor.
+    if (then.leader() != 0 && termOf(then, then.leader()) > led)
+        return {};
+    return {termOf(then, last.server) > led ? QT_TRANSLATE_NOOP("text", "A higher term has deposed %1.")
+                                            : QT_TRANSLATE_NOOP("text", "%1 has had to step down."),
+            {then.nameOf(last.server)}};
 }
 
 /// The kinds of cuts that a step can take, in the order in which they are made.
