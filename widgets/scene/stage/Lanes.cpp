@@ -3,6 +3,7 @@
 
 #include "widgets/scene/stage/MessageArrows.h"
 
+#include <limits>
 #include <map>
 #include <set>
 
@@ -65,18 +66,21 @@ Route laneBetween(const StageLayout& layout, raft::ServerId from, raft::ServerId
     return {{x, ports[0].y + inset}, {x, ports[1].y - inset}, {}, ports};
 }
 
-double spreadLanes(std::vector<Route>& lanes, const StageLayout& layout) {
+double spreadLanes(std::vector<Route>& lanes, const StageLayout& layout, std::optional<double> taken) {
     // In sizes of a message.
     constexpr double kWidestStep = 1.4;
     std::set<double, std::greater<>> used;
+    const double right = taken.value_or(layout.rows->lanes.right() - laneMargin(layout));
+    if (taken)
+        used.insert(std::numeric_limits<double>::max());
     for (const Route& each : lanes)
         used.insert(each.from.x);
     const double gaps = std::max(1.0, static_cast<double>(used.size()) - 1);
     const double step =
-        std::min(kWidestStep * layout.sizes.glyph, (layout.rows->lanes.width - 2 * laneMargin(layout)) / gaps);
+        std::min(kWidestStep * layout.sizes.glyph, (right - layout.rows->lanes.x - laneMargin(layout)) / gaps);
     for (Route& each : lanes) {
         const auto further = static_cast<double>(std::distance(used.begin(), used.find(each.from.x)));
-        each.from.x = each.to.x = layout.rows->lanes.right() - laneMargin(layout) - further * step;
+        each.from.x = each.to.x = right - further * step;
     }
     return step;
 }

@@ -18,9 +18,12 @@ inline double laneMargin(const StageLayout& layout) {
 /// The lane from one end to the other. Both must have a place, and differ.
 Route laneBetween(const StageLayout& layout, raft::ServerId from, raft::ServerId to);
 
-/// Moves lanes sideways, so that they share the room of all lanes evenly. They keep their order. Returns the distance
-/// between two of them.
-double spreadLanes(std::vector<Route>& lanes, const StageLayout& layout);
+/// Moves lanes sideways, so that they share the room of all lanes evenly, or the room beyond a lane at `taken`. They
+/// keep their order. Returns the distance between two of them.
+double spreadLanes(std::vector<Route>& lanes, const StageLayout& layout, std::optional<double> taken = {});
+
+/// With more servers, lanes that carry nothing could not be told apart.
+inline constexpr std::size_t kMostWithLanes = 4;
 
 /// The points of a lane's line: from its sender to its receiver, or to a point on its route.
 std::vector<Point> laneLine(const Route& lane, std::optional<Point> end = {});

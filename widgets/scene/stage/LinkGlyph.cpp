@@ -168,8 +168,6 @@ std::vector<Id> busyLinks(const StageFacts& facts) {
 
 void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layout, const Division& division) {
     const bool drawsAll = drawsPlainLinks(facts) && !layout.rows;
-    // Only few lanes can be told apart.
-    constexpr std::size_t kMostWithLanes = 4;
     const bool drawsWholeLanes = facts.servers.size() <= kMostWithLanes && facts.isAboutLinks;
     std::vector<Point> signs;
     auto remarkable = facts.links.begin();

@@ -5,6 +5,7 @@
 #include "widgets/scene/stage/LinkGlyph.h"
 
 #include <algorithm>
+#include <set>
 
 namespace scene {
 
@@ -110,8 +111,9 @@ double lengthUntilLost(const ArrowLine& line, const MessageFact& message, const 
                                                              receiver->health == Health::stopped &&
                                                              !isWayBroken(message, facts))
         return std::max(kLostAfter * whole, whole - 2 * arrowHeadOf(layout));
-    // In rows, the sign of a cut is in the middle of its lane.
-    return (layout.rows && isWayBroken(message, facts) ? 0.5 : kLostAfter) * whole;
+    // In rows, the sign of a cut is in the middle of its lane. A cross on top of it would make a blot.
+    return layout.rows && isWayBroken(message, facts) ? std::max(whole / 4, whole / 2 - layout.sizes.glyph)
+                                                      : kLostAfter * whole;
 }
 
 /// The glyph at this distance from the arrow's beginning.
@@ -140,6 +142,32 @@ void spreadArrows(std::vector<DrawnArrow>& arrows, const StageLayout& layout) {
     for (std::size_t i = 0; i < arrows.size(); ++i) {
         arrows[i].line = laneLine(lanes[i]);
         arrows[i].laneStep = step;
+    }
+}
+
+/// A link that is cut or slow is drawn on its usual lane, and its messages have to stay there. The others move out
+/// beyond such links, if that gives them more room. Otherwise they would seem to run through a cut.
+void spreadBeyondLinks(std::vector<DrawnArrow>& arrows, const StageFacts& facts, const StageLayout& layout) {
+    std::set<Id> links;
+    double outermost = layout.rows->lanes.right();
+    for (const LinkFact& each : facts.links) {
+        if (facts.sideOf(each.low) != facts.sideOf(each.high))
+            continue;
+        links.insert(linkId(each.low, each.high));
+        outermost = std::min(outermost, laneBetween(layout, each.low, each.high).from.x);
+    }
+    std::vector<DrawnArrow*> free;
+    std::vector<Route> lanes;
+    for (DrawnArrow& each : arrows) {
+        if (links.contains(linkId(each.fact->from, each.fact->to)))
+            continue;
+        free.push_back(&each);
+        lanes.push_back(laneBetween(layout, each.fact->from, each.fact->to));
+    }
+    const double step = spreadLanes(lanes, layout, outermost);
+    for (std::size_t i = 0; step > layout.rows->laneStep && i < free.size(); ++i) {
+        free[i]->line = laneLine(lanes[i]);
+        free[i]->laneStep = step;
     }
 }
 
@@ -180,7 +208,6 @@ std::vector<DrawnArrow> arrowsOf(const StageFacts& facts, const StageLayout& lay
         if (facts.hasArrows && layout.hasRoute(message.from, message.to))
             arrows.push_back({&message, lineOfArrow(message, facts, layout), layout.rows ? layout.rows->laneStep : 0});
     }
-    // A link that is cut or slow is drawn on its usual lane, and its messages have to stay there.
     const auto isDrawn = [&facts](const LinkFact& each) { return facts.sideOf(each.low) == facts.sideOf(each.high); };
     if (layout.rows && !arrows.empty() && std::none_of(facts.links.begin(), facts.links.end(), isDrawn)) {
         spreadArrows(arrows, layout);
@@ -194,6 +221,8 @@ std::vector<DrawnArrow> arrowsOf(const StageFacts& facts, const StageLayout& lay
                 arrows, {}, [](const DrawnArrow& each) { return std::ranges::min(each.line, {}, &Point::x).x; });
             arrows = withLossesAsOne(arrows, facts);
         }
+    } else if (layout.rows && facts.servers.size() > kMostWithLanes) {
+        spreadBeyondLinks(arrows, facts, layout);
     }
     for (DrawnArrow& each : arrows) {
         if (each.fact->isLost)
