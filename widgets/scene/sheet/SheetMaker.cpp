@@ -322,15 +322,22 @@ Picture SheetMaker::stageOfSlide(const SlideLayout& slide, const Canvas& canvas)
     const double fontSize = textSizes(frame_->options, canvas.size.height).least;
     const double height = state_.clients ? clientRowHeight(fontSize) : 0;
     const Rect row{0, canvas.size.height - height, canvas.size.width, height};
-    const Canvas above{{row.width, row.y}, canvas.theme, measure_, words_};
+    const bool needsKey = state_.key && slide.text.y > 0 && frame_->options.hasRows() && frame_->options.isOfStory;
+    // A text below the stage has no room for the key. It gets a line of its own, unless many rows need that room.
+    constexpr std::size_t kMostRowsAboveKey = 4;
+    const double line =
+        needsKey && frame_->options.room.servers <= kMostRowsAboveKey ? MessageKey::lineHeight(fontSize) : 0;
+    const Canvas above{{row.width, row.y - line}, canvas.theme, measure_, words_};
     Picture picture = stage(*frame_, above, surroundings_);
     picture.size = canvas.size;
-    const bool needsKey = state_.key && slide.text.y > 0 && frame_->options.hasRows() && frame_->options.isOfStory;
     if (!state_.clients && !needsKey)
         return picture;
     Sketch sketch(canvas.theme, measure_);
-    // A text below the stage has no room for the key, so that goes above the lanes.
-    if (needsKey) {
+    if (line > 0) {
+        sketch.box({0, above.size.height, row.width, line}, 0, canvas.theme.stage);
+        MessageKey(*state_.key, fontSize, canvas)
+            .draw(sketch, {fontSize / 2, above.size.height, row.width - fontSize, line});
+    } else if (needsKey) {
         const StageLayout places = stageLayout(*frame_, above, surroundings_);
         const double bottom = places.seats.front().center.y - places.sizes.edge;
         const MessageKey key(*state_.key, fontSize, canvas);

@@ -69,6 +69,8 @@ MessageKey::MessageKey(const std::vector<MessageFact>& messages, double fontSize
               [&order](const Item& a, const Item& b) { return order(a.sample) < order(b.sample); });
 }
 
+double MessageKey::lineHeight(double fontSize) { return kKeyLine * fontSize * kGlyphHeight / kGlyphText; }
+
 Size MessageKey::size() const {
     Size all{0, static_cast<double>(items_.size()) * kKeyLine * glyph_};
     for (const Item& item : items_)

@@ -13,6 +13,7 @@ class MessageKey {
 public:
     MessageKey(const std::vector<MessageFact>& messages, double fontSize, const Canvas& canvas);
 
+    [[nodiscard]] static double lineHeight(double fontSize);
     /// With one kind in each line; without height if there are no messages.
     [[nodiscard]] Size size() const;
     /// Draws as many kinds as fit, line by line.

@@ -651,6 +651,9 @@ private:
         if (frame_.hint.empty())
             add({Subject::hint, 0, 0, 0}, shownHint(facts_, frame_, words), Weight::medium, theme_.ink);
         if (!details_.nextIndex && !details_.matchIndex) {
+            // In low rows, the vote of the last server reaches into this line.
+            if (frame_.options.isRecording && hasVoteLine() && !voteWords(facts_.servers.back()).empty())
+                at.x = std::max(at.x, rows_.labels.right());
             if (needsEntryKey(frame_))
                 drawEntryKey(words_, {at.x, rows_.foot.y, rows_.foot.right() - at.x, rows_.foot.height}, facts_, logs_,
                              geometry_.fonts.term > 0, plain_, words);
