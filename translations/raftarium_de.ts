@@ -33008,5 +33008,21 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>A higher term has deposed %1.</source>
         <translation>Wegen eines höheren Terms ist %1 zurückgetreten.</translation>
     </message>
+    <message>
+        <source>But %1 is paused.</source>
+        <translation>Aber %1 ist pausiert.</translation>
+    </message>
+    <message>
+        <source>But %1 is cut off.</source>
+        <translation>Aber %1 ist abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>%1 could not have won, because it lacks the committed %2.</source>
+        <translation>%1 hätte nicht gewinnen können, weil ihm das committete %2 fehlt.</translation>
+    </message>
+    <message>
+        <source>Its removal is not committed yet, but the leader already counts without it.</source>
+        <translation>Sein Entfernen ist noch nicht committet, aber der Leader zählt schon ohne ihn.</translation>
+    </message>
 </context>
 </TS>

@@ -32976,5 +32976,21 @@ Click to go to the event that wrote it.</source>
         <source>A higher term has deposed %1.</source>
         <translation>更高的任期已使 %1 退位。</translation>
     </message>
+    <message>
+        <source>But %1 is paused.</source>
+        <translation>但 %1 已暂停。</translation>
+    </message>
+    <message>
+        <source>But %1 is cut off.</source>
+        <translation>但 %1 已被隔离。</translation>
+    </message>
+    <message>
+        <source>%1 could not have won, because it lacks the committed %2.</source>
+        <translation>%1 本就无法胜出，因为它缺少已提交的 %2。</translation>
+    </message>
+    <message>
+        <source>Its removal is not committed yet, but the leader already counts without it.</source>
+        <translation>对它的移除尚未提交，但领导者计数时已不再算上它。</translation>
+    </message>
 </context>
 </TS>

@@ -395,6 +395,10 @@ private:
             addSentences(text, {kCatchesUpFirst, {nameOf(target)}});
         if (const Host* host = cluster_.findHost(target); host && host->stopped)
             addSentences(text, {QT_TRANSLATE_NOOP("text", "But %1 is down."), {nameOf(target)}});
+        else if (host && host->paused)
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "But %1 is paused."), {nameOf(target)}});
+        else if (host && cluster_.network().isCut(telling_.host->id(), target))
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "But %1 is cut off."), {nameOf(target)}});
         return say(std::move(text), {telling_.host->id(), target});
     }
 

@@ -183,7 +183,8 @@ static void tellNoMajority(const Telling& telling, MessageKind request) {
 /// Whether the leader that has sent the event's message no longer waits for this server to take over.
 static bool hasGivenUpTransfer(const Telling& telling) {
     const Host* sender = telling.cluster.findHost(telling.sender());
-    return sender && !sender->isGuest() && leads(*sender) &&
+    // While the request has waited at a paused server, its sender may have lost its office.
+    return sender && !sender->isGuest() && (leads(*sender) || telling.event.message->arrived) &&
            sender->server.state().transferTarget != telling.host->id();
 }
 
@@ -451,8 +452,8 @@ Text victoryText(const Cluster& cluster, ServerId leader, const ServerSet& voter
 }
 
 /// Says why none of the voters could have won instead. Empty unless the winner is the only one of several running
-/// servers that has all committed commands.
-static Text onlyHolderText(const Telling& telling, const ServerSet& voters) {
+/// servers that has all committed commands. A single voter is named only if it has been the winner's rival.
+static Text onlyHolderText(const Telling& telling, const ServerSet& voters, bool hadRival) {
     std::vector<IndexedEntry> lacked;
     for (const Host& host : telling.cluster.hosts()) {
         if (host.id() == telling.host->id() || !host.isActive())
@@ -462,8 +463,11 @@ static Text onlyHolderText(const Telling& telling, const ServerSet& voters) {
             return {};
         lacked = {missed.back()};
     }
-    if (!telling.isSound || voters.size() < 2 || lacked.empty())
+    if (!telling.isSound || voters.empty() || lacked.empty() || (voters.size() == 1 && !hadRival))
         return {};
+    if (voters.size() == 1)
+        return {QT_TRANSLATE_NOOP("text", "%1 could not have won, because it lacks the committed %2."),
+                {serverNames(voters, telling.cluster), commandNames(lacked)}};
     return {QT_TRANSLATE_NOOP("text", "No other running server has the committed %1, so none of them could win."),
             {commandNames(lacked)}};
 }
@@ -512,7 +516,8 @@ void Elections::win(const Telling& telling, const Seen& before) {
                     QT_TRANSLATE_NOOP("text", "%1 has a newer log and refuses its vote, but a majority is enough."),
                     QT_TRANSLATE_NOOP("text", "%1 have newer logs and refuse their votes, but a majority is enough."),
                     {serverNames(before.ahead, telling.cluster)}));
-    addSentences(text, onlyHolderText(telling, voters));
+    // The step of a refusal has said why the other one has failed.
+    addSentences(text, onlyHolderText(telling, voters, attempts_ > 1 && refused_.empty()));
     const auto hasVotedAndCrashed = [&voters](const Host& host) { return host.stopped && voters.contains(host.id()); };
     if (std::any_of(telling.cluster.hosts().begin(), telling.cluster.hosts().end(), hasVotedAndCrashed))
         addSentences(text, kAbsentVoteCounts);

@@ -88,7 +88,8 @@ static void tellFailedTransfer(const Telling& telling, const Because& because) {
     const auto waited = static_cast<Time>(because.values[1]);
     // The target has taken over, or is about to. Only the news of that is late.
     if (const Host* target = telling.cluster.findHost(static_cast<ServerId>(because.values[0]));
-        target && target->server.state().persistent.currentTerm > telling.state().persistent.currentTerm) {
+        target && target->server.state().persistent.currentTerm > telling.state().persistent.currentTerm &&
+        (leads(*target) || reachesMajority(telling.cluster, target->id(), MessageKind::requestVote))) {
         telling
             .tellOfHost(StoryKind::detail,
                         QT_TRANSLATE_NOOP("text", "%1 has not heard of the new term, and gives up the transfer."))

@@ -286,11 +286,15 @@ static bool isOutsider(const Cluster& cluster, ServerId id) {
     return isKnown;
 }
 
-/// What it means that a server is shut down which is not a member.
-static Text outsiderText(const Cluster& cluster, ServerId id) {
+/// What it means that a server is shut down which is not a member. `isRemoved` says that this is committed.
+static Text outsiderText(const Cluster& cluster, ServerId id, bool isRemoved) {
     const ServerState& own = cluster.server(id);
     const bool hasDisturbed =
         own.configuration.isVoter(id) && own.persistent.currentTerm > own.persistent.log.lastTerm();
+    if (const Host* leader = cluster.findHost(cluster.leader());
+        leader && !isRemoved && !hasDisturbed &&
+        leader->server.state().configurationIndex > leader->server.state().commitIndex)
+        return QT_TRANSLATE_NOOP("text", "Its removal is not committed yet, but the leader already counts without it.");
     // Without a leader, the last would sound as if all were well.
     return {cluster.leader() == 0 ? QT_TRANSLATE_NOOP("text", "%1 is not a member, and now disturbs no election.")
             : hasDisturbed ? QT_TRANSLATE_NOOP("text", "%1 is not a member, and can no longer disturb the leader.")
@@ -503,7 +507,7 @@ void Narrator::observeAction(const Telling& telling) {
          (telling.cluster.leader() == 0 && members_.isRemoved(stop->server)))) {
         if (step->text.source == kCrashes)
             step->text.source = kIsShutDown;
-        addSentences(step->text, outsiderText(telling.cluster, stop->server));
+        addSentences(step->text, outsiderText(telling.cluster, stop->server, members_.isRemoved(stop->server)));
     } else if (changesLinks && (now != prospect_ || isHarmless || isNewsAgain) && now != Prospect::unknown) {
         addProspect(telling, *step, now, isFault, isHarmless);
     } else if (changesLinks && !step->isMinor && step->text.source != kLosesDisk) {

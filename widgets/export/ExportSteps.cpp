@@ -272,6 +272,15 @@ raft::Text shortOutcomeOf(raft::Text text, const Story& proposed) {
     return text;
 }
 
+/// Whether this step of the story is the election of a leader that goes on to commit something.
+bool electsWorkingLeader(const raft::StoryStep& step, const Story& story) {
+    using Kind = raft::StoryKind;
+    const auto next = std::ranges::find_if(story, [&step](const raft::StoryStep& each) {
+        return each.event > step.event && (each.kind == Kind::leader || each.kind == Kind::committed);
+    });
+    return step.kind == Kind::leader && next != story.end() && next->kind == Kind::committed;
+}
+
 /// `step` is one of `story`.
 scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const Story& proposed, bool isRoutine,
                          const raft::BranchHistory& history) {
@@ -283,7 +292,7 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
                            .brief = words.say(raft::briefTextOf(told)),
                            .shortest = shortestWordsOf(raft::shortestTextOf(step), step, story, history),
                            .hasRareAside = raft::losesRareAside(step),
-                           .keeping = raft::keepingOf(step),
+                           .keeping = electsWorkingLeader(step, story) ? raft::Keeping::longest : raft::keepingOf(step),
                            .isRemark = raft::leavesNoTrace(step)};
     if (parts.isRemark)
         parts.shortest.clear();

@@ -215,7 +215,9 @@ private:
             else if (listing(*each).isCaption)
                 said = raft::sideBySide(raft::sideBySide(said, pictureWords().say(std::exchange(text, {}))),
                                         listing(*each).text);
-            else if (isLongPast(*each, step))
+            else if (isLongPast(*each, step) || std::ranges::any_of(named, [each](const auto* other) {
+                         return other->event > each->event && isLongPast(*each, *other);
+                     }))
                 raft::addSentences(text, raft::pastStepDownOf(*each));
             else if (const raft::Text mention = withoutAsidesOf(step, raft::mentionOf(*each, step, named.size() == 1));
                      mention != raft::firstSentenceOf(step.text))

@@ -181,7 +181,7 @@ void tellMajorityBeforeFault(Steps& steps) {
     StoryStep* end = nullptr;
     bool hasFault = false;
     for (StoryStep& step : steps) {
-        if (step.text.source == kEndsJoint && !says(step.text, kLeadsWithoutVote))
+        if (says(step.text, kCountsAsVoter))
             std::tie(end, hasFault) = std::pair(&step, false);
         hasFault = hasFault || step.kind == Kind::action;
         if (step.text.source != kChangeCommitted)

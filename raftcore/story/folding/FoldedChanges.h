@@ -30,7 +30,7 @@ void tellWritesDuringChange(Steps& steps);
 /// whose votes count. A story with several changes leaves that detail out.
 void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned);
 
-/// The new voters count as soon as their entry is appended. If a fault comes before its commit, the new majority is
+/// An added voter counts as soon as its entry is appended. If a fault comes before its commit, the new majority is
 /// told at that earlier moment.
 void tellMajorityBeforeFault(Steps& steps);
 

@@ -214,6 +214,9 @@ void takeBackFalseRescues(Steps& steps) {
         std::vector<Text>& asides = steps[i].text.next;
         if (steps[i + 1].text.source == kHearsNoLeader)
             std::replace(asides.begin(), asides.end(), Text(kBackInTime), Text(kBackTooLate));
+        // The election takes that majority away before the leader has used it.
+        if (steps[i + 1].text.source == kHearsNoLeader && steps[i].text.source == kRestarts)
+            std::erase_if(asides, [](const Text& each) { return each.source == kReachesAgain; });
         // Otherwise the healing would seem to cause the election that deposes the leader.
         if (steps[i].text.source == kHeals && asides.empty() && steps[i + 1].text.source == kHearsNoLeader &&
             i + 2 < steps.size() && steps[i + 2].kind == StoryKind::stepsDown)

@@ -505,7 +505,7 @@ bool isAboutSearch(const std::vector<StoryStep>& steps) {
     const auto isSearch = [](const StoryStep& each) { return each.kind == Kind::repair && !each.isMinor; };
     const auto isOtherSubject = [](const StoryStep& each) {
         return each.kind == Kind::snapshot || each.kind == Kind::configuration || each.kind == Kind::read ||
-               each.kind == Kind::noMajority || each.text.source == kTransfers;
+               each.kind == Kind::noMajority || each.text.source == kTransfers || says(each.text, kOwnTermCommits);
     };
     return std::any_of(steps.begin(), steps.end(), isSearch) &&
            std::none_of(steps.begin(), steps.end(), isOtherSubject);

@@ -57,6 +57,12 @@ int importanceOf(Kind kind) {
     return 1;
 }
 
+/// Whether a leader refuses a command. It does so only where somebody has arranged for that.
+static bool isRefusedByLeader(const StoryStep& step) {
+    return step.kind == Kind::command && step.text.source == kSent && step.commands.front().index == 0 &&
+           !step.text.next.empty() && !says(step.text, kRedirects) && !says(step.text, kRefusesWithoutLeader);
+}
+
 static int importanceOf(const StoryStep& step) {
     if ((step.text.source == kEndsJoint || step.text.source == kLearnsCommits) && step.kind == Kind::detail)
         return importanceOf(Kind::committed);
@@ -66,7 +72,7 @@ static int importanceOf(const StoryStep& step) {
         says(step.text, kWaitsForNewEntry) || says(step.text, kLeadsWithoutVote))
         return importanceOf(Kind::mistake);
     if (tellsOutcomeOfRetry(step.text) || says(step.text, kAbsentVoteCounts) || says(step.text, kTermIsTaken) ||
-        tellsOvertakenMessage(step.text))
+        tellsOvertakenMessage(step.text) || isRefusedByLeader(step) || step.text.source == kTransferTimesOut)
         return importanceOf(Kind::mistake);
     // In the text of a later picture, it would seem to be about the change that goes on there.
     if (std::ranges::any_of(step.text.next, isChangeRefusal))
@@ -406,8 +412,9 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
             // A change that is refused is another request, and no outcome of the one before.
             const bool isItsOutcome = (after.isOutcome() || isSnapshotForReturn(steps[i], after)) &&
                                       std::ranges::none_of(after.text.next, isChangeRefusal);
-            const bool fits = steps[i].kind == Kind::command ? after.kind != Kind::standing
-                                                             : steps[i].kind == Kind::action && isItsOutcome;
+            const bool fits = steps[i].kind == Kind::command
+                                  ? after.kind != Kind::standing && !isRefusedByLeader(steps[i])
+                                  : steps[i].kind == Kind::action && isItsOutcome;
             if (fits && !kept.contains(steps[i].event) && !joinedTo.contains(after.event) && (!least || both <= *least))
                 std::tie(next, least) = std::pair(i, both);
         }

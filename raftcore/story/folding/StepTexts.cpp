@@ -59,10 +59,10 @@ bool leavesNoTrace(const StoryStep& step) {
 }
 
 Keeping keepingOf(const StoryStep& step) {
-    // Without its failure, a change would seem to have been made.
+    // Without its failure, a change or a handover would seem to have been made.
     if (step.isAction() || tellsSending(step.text) || tellsSendingAndCommit(step) ||
-        step.text.source == kChangeIsStuck || tellsOutcomeOfRetry(step.text) || tellsAnswerToRead(step) ||
-        step.kind == Kind::violation || says(step.text, kOwnTermCommits))
+        step.text.source == kChangeIsStuck || step.text.source == kTransferTimesOut || tellsOutcomeOfRetry(step.text) ||
+        tellsAnswerToRead(step) || step.kind == Kind::violation || says(step.text, kOwnTermCommits))
         return Keeping::longest;
     // Without the last, the wrong servers would seem to vote, or to win, in what disturbs a change.
     if (step.text.source == kLosesQuorum || says(step.text, kWaitsForNewEntry) ||
@@ -501,8 +501,8 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         std::ranges::contains(next.commands, step.commands.back()))
         return {kCatchesUpInShort, step.text.arguments};
     // Nothing else says what that entry is. Between an action and its commit, that would bury both.
-    if (says(step.text, kNeedsBothMajorities) && !(step.isAction() && next.text.source == kChangeCommitted) &&
-        (isAlone || (next.text.source != kEndsJoint && next.text.source != kChangeCommitted)))
+    if (says(step.text, kNeedsBothMajorities) && next.text.source != kEndsJoint &&
+        (next.text.source != kChangeCommitted || (isAlone && !step.isAction())))
         return briefTextOf(step);
     Text text = shortestTextOf(step);
     if (text.empty())

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/widgets/export/ActedScenes.h"
+#include "widgets/scene/stage/Lanes.h"
+#include "widgets/scene/stage/MessageArrows.h"
 
 // Scenes in which one thing is still under way when the next one begins.
 
@@ -32,6 +34,35 @@ protected:
                 write(1098, "x=2") +
                 R"(, {"at": 1421.289, "do": "healAll"}, {"at": 1659.197, "do": "removeServer", "server": 1})",
             207, 3, kAllOperations);
+    }
+    void actHandoverToCutOffServer() {
+        act(R"({"at": 346.696, "do": "partition", "groups": [[1]]}, )" + write(447, "x=1") +
+                R"(, {"at": 652.302, "do": "transfer", "to": 1}, )" + write(703, "x=2") +
+                R"(, {"at": 1086.345, "do": "healAll"})",
+            263, 5, kAllOperations);
+    }
+    /// S1 is back, but S4 times out before S3 has used its majority.
+    void actCutLinkAndRestart() {
+        act(R"({"at": 336.364, "do": "stop", "server": 1}, {"do": "stop", "server": 5},
+               {"at": 499.609, "do": "submit", "server": 3, "command": "x=1"},
+               {"at": 672.608, "do": "cut", "from": 3, "to": 4}, {"do": "submit", "server": 3, "command": "x=2"},
+               {"at": 794.654, "do": "restart", "server": 1},
+               {"at": 1046.811, "do": "submit", "server": 2, "command": "x=3"})",
+            169, 5);
+    }
+    void actShutdownBeforeRemovalCommits() {
+        act(write(360, "x=1") +
+                R"(, {"at": 543.512, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "method": "joint"},
+                   {"at": 897.261, "do": "transfer", "to": 4}, {"at": 1026.484, "do": "removeServer", "server": 3},
+                   {"at": 1057.926, "do": "stop", "server": 3}, )" +
+                write(1064, "x=2"),
+            219, 3, kAllOperations);
+    }
+    Texts wordsOfLastFrame() {
+        const scene::VideoScript video = gif();
+        const scene::SheetLook look =
+            source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
+        return wordsOn(source_->frame(video, video.frames.size() - 1, look));
     }
     void actCutBesidePausedLeader() {
         act(R"({"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "method": "joint"},
@@ -149,9 +180,79 @@ TEST_F(RaceScenes, AFigureHasSixPanelsIfEightWouldTellNoMore) {
 TEST_F(RaceScenes, TheBracketOfAVideoExceptsALostEntry) {
     act(R"({"at": 300, "do": "partition", "groups": [[3, 4]]}, )" + writeTo(3, 350, "x=1") + ", " + write(1000, "x=2"),
         200, 5);
-    const scene::VideoScript video = gif();
-    const scene::SheetLook look = source_->look({960, 540}, {scene::Part::stage, scene::Part::sentence});
-    EXPECT_TRUE(has(wordsOn(source_->frame(video, video.frames.size() - 1, look)), "dashed"));
+    EXPECT_TRUE(has(wordsOfLastFrame(), "dashed"));
+}
+
+TEST_F(RaceScenes, AHandoverToACutOffServerIsGivenUp) {
+    actHandoverToCutOffServer();
+    EXPECT_TRUE(has(texts(), "S1 must catch up first. But S1 is cut off."));
+    expectEverywhere("so S3 gives up the transfer");
+}
+
+TEST_F(RaceScenes, AWriteThatTheLeaderRefusesHasItsOwnPicture) {
+    actHandoverToCutOffServer();
+    for (const StepsFor use : {StepsFor::slides, StepsFor::figure})
+        EXPECT_TRUE(std::ranges::contains(
+            texts(use), "A client sends x=2 to S3. S3 refuses, because it is transferring its leadership."));
+}
+
+TEST_F(RaceScenes, AnOrderThatHasWaitedAtAPausedServerIsCalledLate) {
+    act(R"({"at": 340, "do": "pause", "server": 1}, {"at": 399, "do": "transfer", "to": 1},
+           {"at": 994, "do": "transfer", "to": 2}, {"at": 1344, "do": "resume", "server": 1})",
+        170, 3, kAllOperations);
+    EXPECT_TRUE(has(texts(), "But S1 is paused."));
+    expectEverywhere("Only now does S1 get the request to take over");
+}
+
+TEST_F(RaceScenes, ARivalThatWasNeverRefusedIsSaidToLackAWrite) {
+    act(R"({"at": 435.776, "do": "stop", "server": 2}, )" + write(623, "x=7") +
+            R"(, {"at": 884.484, "do": "snapshot", "server": 1}, {"at": 1049.247, "do": "stop", "server": 3},
+               {"at": 1224.518, "do": "restart", "server": 2}, {"at": 1244.643, "do": "timeout", "server": 2})",
+        113, 3, kAllOperations);
+    EXPECT_TRUE(has(texts(), "could not have won, because it lacks the committed x=7."));
+}
+
+TEST_F(RaceScenes, AVideoKeepsTheVictoryOfALeaderThatCommits) {
+    actAdditionAndCut();
+    EXPECT_TRUE(has(textsOfGif(), "S4 wins term 4."));
+}
+
+TEST_F(RaceScenes, ASearchIsNotTheSubjectBesideACommitThatHasWaited) {
+    actCutLinkAndRestart();
+    EXPECT_FALSE(has(texts(), "goes back entry by entry"));
+    EXPECT_FALSE(has(wordsOfFigure(), "nextIndex"));
+    expectEverywhere("A client sends x=3 to S2.");
+}
+
+TEST_F(RaceScenes, AMajorityThatAnElectionTakesAwayIsNotAnnounced) {
+    actCutLinkAndRestart();
+    EXPECT_EQ(stepWith("S1 restarts").text, "S1 restarts. It has missed x=1 and x=2.");
+}
+
+TEST_F(RaceScenes, ArrowsInRowsKeepAwayFromACutLink) {
+    actCutLinkAndRestart();
+    scene::SheetLook look = source_->look({300, 340}, {scene::Part::stage});
+    look.options.layout = scene::Layout::rows;
+    static_cast<void>(source_->picture(stepWith("gets no vote").moment, look, true));
+    const scene::StageFacts facts = scene::factsOf(source_->maker().frame());
+    const scene::StageLayout layout = source_->maker().layout(look.size);
+    std::vector<double> lanes{scene::laneBetween(layout, 3, 4).from.x};
+    for (const scene::DrawnArrow& each : scene::arrowsOf(facts, layout))
+        lanes.push_back(std::ranges::min(each.line, {}, &scene::Point::x).x);
+    ASSERT_EQ(lanes.size(), 3U);
+    std::ranges::sort(lanes);
+    EXPECT_GT(std::min(lanes[1] - lanes[0], lanes[2] - lanes[1]), 0.8 * layout.sizes.glyph);
+}
+
+TEST_F(RaceScenes, AServerIsAMemberUntilItsRemovalIsCommitted) {
+    actShutdownBeforeRemovalCommits();
+    EXPECT_TRUE(stepWith("S3 is shut down.").text.contains("Its removal is not committed yet"));
+}
+
+TEST_F(RaceScenes, AVideoWithItsTextBelowNamesAllItsMessages) {
+    actShutdownBeforeRemovalCommits();
+    for (const char* kind : {"RequestVote", "TimeoutNow", "vote granted", "heartbeat"})
+        EXPECT_TRUE(has(wordsOfLastFrame(), kind)) << kind;
 }
 
 } // namespace raftarium

@@ -92,8 +92,8 @@ int roundOf(Cut cut, const ScriptStep& step) {
         return parts.hasRareAside ? 4 : parts.isRoutine ? 2 : 3;
     case Cut::wordsOnWay:
     case Cut::way:
-        // A command's way to its commit looks the same each time, but the author has sent it.
-        return parts.sending.empty() ? 6 : 4;
+        // A command's way to its commit looks the same each time, unless there is more to say of that commit.
+        return parts.sending.empty() || parts.hasRareAside ? 6 : 4;
     case Cut::step:
         break;
     }
