@@ -33010,7 +33010,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>But %1 is paused.</source>
-        <translation>Aber %1 ist pausiert.</translation>
+        <translation>Aber %1 ist eingefroren.</translation>
     </message>
     <message>
         <source>But %1 is cut off.</source>

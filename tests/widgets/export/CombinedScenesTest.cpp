@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/history/scenario/Recording.h"
 #include "tests/widgets/export/ActedScenes.h"
 
 // Scenes that combine two faults or operations, so that their steps compete for panels and seconds.

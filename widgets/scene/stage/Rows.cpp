@@ -189,12 +189,12 @@ private:
         const double left = geometry_.cells.x + 1;
         const double right = std::min(geometry_.cellAt(committed, 0).right(), geometry_.cells.right()) - 1;
         if (committed >= geometry_.folded && layout_.clients.empty() && hasLoserUpTo(committed)) {
+            const double leftmost = frame_.options.isOfStory ? rows_.lanes.right() : rows_.labels.x;
             //: Above log entries, some of which have a dashed outline
             for (const char* exact : {QT_TRANSLATE_NOOP("text", "committed, unless dashed"),
                                       QT_TRANSLATE_NOOP("text", "committed, except dashed entries")}) {
                 // In a figure, nothing stands above the lanes.
-                if (fits(canvas_.words.say(exact), font,
-                         right - (facts_.hasArrows ? layout_.area.x : rows_.lanes.right())) ||
+                if (fits(canvas_.words.say(exact), font, right - (facts_.hasArrows ? layout_.area.x : leftmost)) ||
                     (frame_.isFigure() && fits(canvas_.words.say(exact), font, layout_.area.width)))
                     text = canvas_.words.say(exact);
             }
