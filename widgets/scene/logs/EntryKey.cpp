@@ -93,6 +93,14 @@ void drawEntryKey(Sketch& sketch, const Rect& line, const StageFacts& facts, con
     std::size_t count = 0;
     while (count < items.size() && at.x - widthOf(items[count]) >= line.x)
         at.x -= widthOf(items[count++]);
+    // A part of the key need not explain a look that no entry has.
+    const auto isSpare = [&facts](const EntryKeyItem& each) {
+        return each.sample && each.sample->sign == EntrySign::none && !each.isSnapshot &&
+               !each.sample->isConfiguration && !hasEntryLike(*each.sample, facts);
+    };
+    const bool lacksLook = std::any_of(items.begin() + static_cast<std::ptrdiff_t>(count), items.end(), isSpare);
+    while (lacksLook && count > 0 && isSpare(items[count - 1]))
+        at.x += widthOf(items[--count]);
     items.resize(count);
     std::ranges::stable_sort(items, {}, [](const EntryKeyItem& each) {
         return each.sample.transform([](const EntryFact& fact) { return fact.state; });

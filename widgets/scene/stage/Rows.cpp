@@ -17,6 +17,7 @@
 #include "widgets/scene/stage/LinkGlyph.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageKey.h"
+#include "widgets/scene/stage/RowSides.h"
 #include "widgets/scene/stage/StageWords.h"
 
 // What stands around the cells: indexes, the bracket, labels, answers, the open message and hints.
@@ -24,10 +25,6 @@
 namespace scene {
 
 namespace {
-
-bool countsForMajority(const ServerFact& fact) {
-    return fact.health == Health::running && fact.membership != Membership::learner;
-}
 
 class RowsPainter : LogPainter {
 public:
@@ -160,7 +157,9 @@ private:
                                  ? rows_.notes.right()
                                  : (hasValues ? rows_.indexes.right() : rows_.indexes.x);
         const Rect corner{area.right() - size.width, rows_.foot.y - size.height, size.width, size.height};
-        if (corner.x >= taken && corner.y >= geometry_.cells.y && !openMessage(frame_))
+        // In a story, the labels of a partition's sides can stand there.
+        const bool hasSides = frame_.options.isOfStory && facts_.sides.size() == 2;
+        if (corner.x >= taken && corner.y >= geometry_.cells.y && !openMessage(frame_) && !hasSides)
             return key.draw(words_, corner);
         if (!layout_.clients.empty())
             return;
@@ -571,45 +570,6 @@ private:
                    {left, y - 3 - height, right - left, height}, y);
     }
 
-    /// Both labels stand below the lower side. With the names of its servers, that of the upper one seems misplaced.
-    [[nodiscard]] bool namesSidesByPlace() const {
-        return frame_.options.isOfStory && facts_.sides.size() == 2 && partsLanes();
-    }
-
-    /// A text for each side of a partition. If three or more have too little room, only the majority is named.
-    [[nodiscard]] std::vector<std::string> wordsOfSides() const {
-        const Words& words = canvas_.words;
-        const double roomOfSide = rows_.foot.width / static_cast<double>(std::max<std::size_t>(1, facts_.sides.size()));
-        const bool isCrowded = facts_.sides.size() > 2 && roomOfSide < 9 * plain_.size;
-        if (isCrowded && std::none_of(facts_.sides.begin(), facts_.sides.end(), std::mem_fn(&SideFact::decides)))
-            return {words.say(QT_TRANSLATE_NOOP("text", "No side has a majority"))};
-        std::vector<std::string> texts;
-        for (std::size_t side = 0; side < facts_.sides.size(); ++side) {
-            const auto [name, numbers] = sideWords(facts_, side, words);
-            std::vector<raft::ServerId> named;
-            std::vector<raft::ServerId> idle;
-            for (const raft::ServerId id : facts_.sides[side].servers)
-                (facts_.sides[side].decides && !countsForMajority(*facts_.find(id)) ? idle : named).push_back(id);
-            const std::string who = namesSidesByPlace()
-                                        ? words.say(side == facts_.sideOf(facts_.servers.front().id)
-                                                        //: The upper side of a partition, as in "top: majority"
-                                                        ? QT_TRANSLATE_NOOP("text", "top")
-                                                        : QT_TRANSLATE_NOOP("text", "bottom"))
-                                        : elided(canvas_.measure, namesOn(named, facts_), plain_,
-                                                 std::max(rows_.foot.width / 4, 7 * plain_.size));
-            // Beside the names of a majority of the servers, "no majority" alone would look false.
-            std::string brief = !facts_.sides[side].decides && facts_.sides[side].couldDecide ? numbers : name;
-            if (namesSidesByPlace() && !idle.empty())
-                //: %1 names the servers on that side that are stopped, or have no vote
-                brief = words.say({QT_TRANSLATE_NOOP("text", "majority without %1"), {namesOn(idle, facts_)}});
-            texts.push_back(
-                isCrowded && !facts_.sides[side].decides
-                    ? std::string()
-                    : labelled(who, roomOfSide > 18 * plain_.size ? clauses({name, numbers}, words) : brief, words));
-        }
-        return texts;
-    }
-
     /// One line with what concerns the whole cluster, the most urgent first.
     void drawFoot() {
         Point at{rows_.foot.x + 4, rows_.foot.center().y};
@@ -627,9 +587,14 @@ private:
         for (const DefectFact& each : facts_.defects)
             add({Subject::defect, 0, 0, raft::kDefectTexts}, "× " + defectWords(each, words), Weight::semiBold,
                 theme_.danger);
-        const std::vector<std::string> sides = wordsOfSides();
+        // With the names of its servers, the label of the upper side seems misplaced below the lower one.
+        const bool isByPlace = frame_.options.isOfStory && facts_.sides.size() == 2 && partsLanes();
+        const bool isAtLine =
+            isByPlace && frame_.options.presentation && drawSidesAtLine(words_, facts_, layout_, words);
+        const std::vector<std::string> sides =
+            isAtLine ? std::vector<std::string>() : wordsOfSides(facts_, rows_, isByPlace, canvas_);
         // In a story, the first names are taken for a label of the row above them.
-        const ServerFact& labelledFirst = namesSidesByPlace() ? facts_.servers.front() : facts_.servers.back();
+        const ServerFact& labelledFirst = isByPlace ? facts_.servers.front() : facts_.servers.back();
         const std::size_t first = frame_.options.isOfStory ? facts_.sideOf(labelledFirst.id) : 0;
         for (std::size_t i = 0; i < sides.size(); ++i) {
             const std::size_t side = (first + i) % sides.size();

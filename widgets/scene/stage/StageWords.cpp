@@ -168,6 +168,9 @@ private:
                 std::find_if(holder->tail.begin(), holder->tail.end(), std::mem_fn(&EntryFact::isConfiguration));
             change != holder->tail.end())
             rows.emplace_back(*change, QT_TRANSLATE_NOOP("text", "a change of members"));
+        const char* snapshot = QT_TRANSLATE_NOOP("text", "snapshot");
+        if (std::ranges::any_of(facts_.servers, &ServerFact::snapshotIndex))
+            rows.emplace_back(EntryFact{1, holder->tail.front().term, EntryState::applied}, snapshot);
         for (const auto& [sign, words] : signsIn(facts_))
             rows.emplace_back(EntryFact{.sign = sign}, words);
         const bool hasValues = std::any_of(facts_.servers.begin(), facts_.servers.end(),
@@ -193,6 +196,8 @@ private:
             const Point middle = at + Point{font.size / 2, 0};
             if (hasValues && words == rows.back().second)
                 drawValueSign(sketch_, middle, 0.55 * font.size);
+            else if (words == snapshot)
+                drawSnapshot(sketch_, around(middle, font.size, font.size), *sample, {}, canvas_.words);
             else if (sample)
                 drawKeySample(sketch_, middle, font.size, *sample);
             sketch_.centeredText(at + Point{sample ? line : 0, 0}, canvas_.words.say(words), font, canvas_.theme.soft,
