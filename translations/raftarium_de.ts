@@ -33024,5 +33024,13 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Its removal is not committed yet, but the leader already counts without it.</source>
         <translation>Sein Entfernen ist noch nicht committet, aber der Leader zählt schon ohne ihn.</translation>
     </message>
+    <message>
+        <source>%1 had just voted for %2 in term %3.</source>
+        <translation>%1 hatte gerade in Term %3 für %2 gestimmt.</translation>
+    </message>
+    <message>
+        <source>That leaves %1 with only %2 of %3.</source>
+        <translation>Damit bleiben %1 nur %2 von %3.</translation>
+    </message>
 </context>
 </TS>

@@ -32992,5 +32992,13 @@ Click to go to the event that wrote it.</source>
         <source>Its removal is not committed yet, but the leader already counts without it.</source>
         <translation>对它的移除尚未提交，但领导者计数时已不再算上它。</translation>
     </message>
+    <message>
+        <source>%1 had just voted for %2 in term %3.</source>
+        <translation>%1 刚在任期 %3 投票给了 %2。</translation>
+    </message>
+    <message>
+        <source>That leaves %1 with only %2 of %3.</source>
+        <translation>这样 %1 只剩 %3中的 %2 个。</translation>
+    </message>
 </context>
 </TS>

@@ -137,7 +137,7 @@ private:
             addSentences(step.text, kKeptOnDisk);
         const auto isStopped = [](const Host& host) { return host.stopped; };
         if (step.commands.empty() && action_.is<action::Resume>() && cluster_.server(id).commitIndex > 0 &&
-            leader != 0 && std::any_of(cluster_.hosts().begin(), cluster_.hosts().end(), isStopped))
+            leader != 0 && openAtLeader(cluster_).empty() && std::ranges::any_of(cluster_.hosts(), isStopped))
             addSentences(step.text, QT_TRANSLATE_NOOP(
                                         "text", "Unlike a crash, a pause loses nothing, not even the commit index."));
         if (telling_.isSound && action_.is<action::Restart>())

@@ -32,7 +32,8 @@ static void tellStepDown(const Telling& telling, Term led) {
     const Term term = telling.state().persistent.currentTerm;
     const Host* sender = telling.cluster.findHost(telling.sender());
     const bool isOldRequest =
-        sender && telling.event.message->message->kind() == MessageKind::requestVote && leads(*sender);
+        sender && telling.event.message->message->kind() == MessageKind::requestVote &&
+        (leads(*sender) || (telling.event.message->arrived && sender->server.state().persistent.currentTerm > term));
     const bool isRefused = sender && telling.event.message->message->kind() == MessageKind::appendEntriesReply;
     // The step is about the sender too if that is a candidate.
     ServerSet candidate;
@@ -239,12 +240,29 @@ static void tellRemovedCandidate(const Telling& telling) {
         addSentences(step.text, QT_TRANSLATE_NOOP("text", "It cannot win, because its log is out of date."));
 }
 
+/// A timeout by hand can come right after a vote. The new term would seem to come from nowhere.
+static Text spoiledVoteText(const Telling& telling) {
+    const auto isOwnVote = [&telling](const InFlight& each) {
+        const Message& vote = *each.message;
+        return vote.kind() == MessageKind::requestVoteReply && !vote.isDenial() && vote.from == telling.host->id() &&
+               vote.term + 1 == telling.state().persistent.currentTerm;
+    };
+    const auto& flights = telling.cluster.inFlight();
+    const auto vote = std::ranges::find_if(flights, isOwnVote);
+    if (vote == flights.end())
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "%1 had just voted for %2 in term %3."),
+            {telling.name(), telling.cluster.nameOf(vote->message->to), number(vote->message->term)}};
+}
+
 void Elections::campaign(const Telling& telling, const Seen& before) {
     const ServerId id = telling.host->id();
     const Term term = telling.state().persistent.currentTerm;
     const bool isPreVote = telling.state().role == Role::preCandidate;
     const MessageKind request = isPreVote ? MessageKind::preVote : MessageKind::requestVote;
     const bool isByHand = telling.actionStep() && telling.event.action->is<action::Timeout>();
+    if (isByHand && !isPreVote)
+        addSentences(telling.actionStep()->text, spoiledVoteText(telling));
     if (isByHand || telling.reason(Reason::electionTransferred))
         prompted_.insert(id);
     else if (before.role != Role::preCandidate || isPreVote)
@@ -369,8 +387,11 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
             ahead.insert(id);
     }
     Text text(kGetsNoVote, {telling.name(), serverNames(ahead, telling.cluster)});
-    const std::vector<IndexedEntry> lacked =
-        lackedBy(telling.state().persistent.log, telling.cluster.server(*ahead.begin()).persistent.log);
+    const Log& newer = telling.cluster.server(*ahead.begin()).persistent.log;
+    std::vector<IndexedEntry> lacked = lackedBy(candidate.persistent.log, newer);
+    // The voter can have them in its snapshot.
+    if (lacked.empty() && telling.isSound && newer.baseIndex() > 0)
+        lacked = lackedBy(candidate.persistent.log, telling.cluster.committed());
     if (!lacked.empty()) {
         Text lack(kLacks, {telling.name(), commandNamesBeside(lacked, inPlacesOf(lacked, candidate.persistent.log))});
         // Beside the picture of a later election, the short form of this step has to name its term.
@@ -379,10 +400,10 @@ static void tellRefusal(const Telling& telling, ServerSet ahead) {
         addSentences(text, std::move(lack));
     }
     // The voter's log looks empty if its snapshot has taken all entries.
-    if (const Log& log = telling.cluster.server(*ahead.begin()).persistent.log; log.lastIndex() == log.baseIndex())
+    if (newer.lastIndex() == newer.baseIndex())
         addSentences(
             text, {QT_TRANSLATE_NOOP("text", "The snapshot of %1 counts as a log that ends at index %2, in term %3."),
-                   {telling.cluster.nameOf(*ahead.begin()), number(log.lastIndex()), number(log.lastTerm())}});
+                   {telling.cluster.nameOf(*ahead.begin()), number(newer.lastIndex()), number(newer.lastTerm())}});
     // Otherwise the picture would suggest that the longer log wins.
     if (const LogEnd own = endOf(candidate), other = endOf(telling.cluster.server(*ahead.begin()));
         own.index >= other.index && own.term < other.term)

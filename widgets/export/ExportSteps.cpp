@@ -76,10 +76,11 @@ raft::EventIndex turningPointOf(const Story& story, const raft::Timeline& timeli
 }
 
 /// Whether the last step only says how things stand after an outcome. Where room is short, the outcome is the better
-/// end.
+/// end. One that leaves a server in a term that is over is not.
 bool endsTwice(const Story& story, const std::set<raft::EventIndex>& kept) {
     return story.size() > kFewestPanels && story.back().kind == raft::StoryKind::standing &&
-           !kept.contains(story.back().event) && story[story.size() - 2].isOutcome();
+           !kept.contains(story.back().event) && story[story.size() - 2].isOutcome() &&
+           story[story.size() - 2].text.source != raft::story::kHearsOfTermLate;
 }
 
 /// Whether an action, a command or a new leader comes after all that a shortened story tells before its last step.
@@ -365,6 +366,10 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
         if (use == StepsFor::figure)
             shortenForFigure(proposed, kept, steps, mostPanelsOf(source, branch));
     }
+    // If the author takes the outcome out, a figure must not end on the trouble before it.
+    if (use == StepsFor::figure && endsTwice(story, {}) && proposed.back().event != story.back().event &&
+        source.tickAt({branch, proposed.back().event + 1, 0}) == false)
+        proposed.push_back(story.back());
     std::map<raft::EventIndex, std::size_t> ranks;
     if (endsTwice(proposed, kept) && !skipsToEnd(proposed, story)) {
         ranks[proposed.back().event] = 1;

@@ -75,7 +75,8 @@ static bool hasTimeoutByHand(StepRun steps) {
 
 void tellRepeatedRefusals(Steps& steps) {
     for (auto step = steps.begin(); step != steps.end(); ++step) {
-        if (!isRefusedForItsLog(*step))
+        // A long text can do without, since the victory says that it has taken a while.
+        if (!isRefusedForItsLog(*step) || step->text.next.size() > (says(step->text, kTermIsUseless) ? 2U : 1U))
             continue;
         const auto end = std::find_if(std::next(step), steps.end(), [](const StoryStep& each) {
             return each.kind == StoryKind::leader || each.isAction();
@@ -404,6 +405,10 @@ Steps withWholeElections(const Steps& steps, const Steps& unfolded, bool isSubje
         }
         StoryStep whole = joined(StepRun(result).subspan(first), step.kind);
         whole.servers = step.servers;
+        // What is said of a timeout by hand explains the candidate's term.
+        if (const Text& timeout = result[first].text;
+            timeout.source == kTimerRunsOut && result[first].event < step.event)
+            whole.text.next.insert_range(whole.text.next.begin(), timeout.next);
         if (givesWay && isRefusedForItsLog(step) &&
             (whole.text.source == kHearsOfTerm || (tellsWhoDeposes(whole.text) && !isOfSameAttempt(whole.text, step))))
             whole.text.source = kHearsOfHigherTerm;

@@ -521,6 +521,11 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         if (namesOldLeaders(each) && hasTwoLeaders && stepDownOf(next).empty())
             addSentences(text, each);
     }
+    // The step of the write has left that count to this one.
+    if (const auto count = std::ranges::find(step.text.next, std::string_view(kCannotCommit), &Text::source);
+        count != step.text.next.end() && next.kind == Kind::stuck && text.next.empty() &&
+        says(next.text, kCopiesOnlyTo))
+        addSentences(text, {QT_TRANSLATE_NOOP("text", "That leaves %1 with only %2 of %3."), count->arguments});
     // The refusal has more to say than that a majority is back.
     if (says(step.text, kHasRaisedTerm) && says(next.text, kTermIsUseless))
         return text;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/history/scenario/Recording.h"
 #include "tests/widgets/export/ActedScenes.h"
 #include "widgets/scene/stage/Lanes.h"
 #include "widgets/scene/stage/MessageArrows.h"
@@ -57,6 +58,20 @@ protected:
                    {"at": 1057.926, "do": "stop", "server": 3}, )" +
                 write(1064, "x=2"),
             219, 3, kAllOperations);
+    }
+    /// S2 votes for S1 in term 8, and times out before that vote has arrived.
+    void actTimeoutAfterVote() {
+        act(R"({"at": 410.28, "do": "stop", "server": 2},
+               {"at": 988.281, "do": "submit", "server": 3, "command": "x=1"},
+               {"at": 1296.628, "do": "snapshot", "server": 1}, {"at": 1497.687, "do": "stop", "server": 3},
+               {"at": 2883.46, "do": "restart", "server": 2}, {"at": 2887.983, "do": "timeout", "server": 2})",
+            206, 3, kAllOperations);
+    }
+    void actCutAndStop() {
+        act(R"({"at": 300, "do": "partition", "groups": [[3, 4]]}, {"at": 320, "do": "stop", "server": 1}, )" +
+                writeTo(3, 350, "x=1") + R"(, {"at": 700, "do": "restart", "server": 1}, )" + write(1500, "x=2") +
+                R"(, {"at": 1600, "do": "healAll"})",
+            400, 5);
     }
     Texts wordsOfLastFrame() {
         const scene::VideoScript video = gif();
@@ -253,6 +268,70 @@ TEST_F(RaceScenes, AVideoWithItsTextBelowNamesAllItsMessages) {
     actShutdownBeforeRemovalCommits();
     for (const char* kind : {"RequestVote", "TimeoutNow", "vote granted", "heartbeat"})
         EXPECT_TRUE(has(wordsOfLastFrame(), kind)) << kind;
+}
+
+TEST_F(RaceScenes, ARefusalNamesTheWriteInTheVotersSnapshot) {
+    actTimeoutAfterVote();
+    expectEverywhere("lacks x=1");
+    EXPECT_TRUE(has(texts(), "It lacks x=1. The snapshot of S1 counts as a log"));
+}
+
+TEST_F(RaceScenes, ATimeoutRightAfterAVoteExplainsItsTerm) {
+    actTimeoutAfterVote();
+    EXPECT_TRUE(stepWith("The election timer of S2").text.contains("had just voted for S1 in term 8."));
+}
+
+TEST_F(RaceScenes, TheKeyOfARingNamesASnapshot) {
+    actTimeoutAfterVote();
+    EXPECT_TRUE(std::ranges::contains(wordsOfSlides(), "snapshot"));
+}
+
+TEST_F(RaceScenes, AFigureGoesOnAfterARequestOfATermThatIsOver) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(400, "x=1") +
+            R"(, {"at": 550, "do": "pause", "server": 3}, {"at": 570, "do": "restart", "server": 1},
+               {"at": 580, "do": "timeout", "server": 1}, {"at": 1300, "do": "resume", "server": 3})",
+        170);
+    EXPECT_TRUE(has(texts(), "S3 hears of term 2 from a late request for its vote"));
+    EXPECT_TRUE(texts(StepsFor::figure).back().contains("Nothing that was committed is lost."));
+}
+
+TEST_F(RaceScenes, ASplitWithoutAPanelKeepsItsCount) {
+    actAdditionAndCut();
+    EXPECT_TRUE(has(texts(StepsFor::figure), "That leaves S3 with only 2 of 4 servers. A client sends x=2"));
+}
+
+TEST_F(RaceScenes, ASlideLabelsBothSidesAtThePartition) {
+    actCutAndStop();
+    const Texts written = wordsOfSlides();
+    EXPECT_FALSE(has(written, "top:"));
+    for (const char* words : {"no majority", "only 2 running", "minority", "2 of 5"})
+        EXPECT_TRUE(std::ranges::contains(written, words)) << words;
+}
+
+TEST_F(RaceScenes, AFigureWithoutItsOutcomeEndsOnHowThingsStand) {
+    actCutAndStop();
+    const ExportedStep outcome = steps(StepsFor::figure).back();
+    ASSERT_TRUE(outcome.text.contains("steps down"));
+    open(raft::withStory(run_, {false, {{outcome.moment.events, false}}}));
+    EXPECT_TRUE(texts(StepsFor::figure).back().contains("All servers have the same log."));
+}
+
+TEST_F(RaceScenes, WordsForAnAddedVoterWaitForTheCommit) {
+    actAdditionAndCut();
+    raft::Scenario captioned = run_;
+    captioned.bookmarks = {{"main", stepWith("caught up as a learner").moment.events, "S4 votes now."}};
+    open(raft::withStory(captioned, {true}));
+    EXPECT_TRUE(has(textsOfGif(), "S4 votes now."));
+    EXPECT_FALSE(textsWhile([](const raft::Cluster& then) {
+                     return then.committed().lastIndex() < 3;
+                 }).contains("S4 votes now."));
+}
+
+TEST_F(RaceScenes, APauseIsNotComparedWithACrashWhileAWriteWaits) {
+    act(write(250, "x=1") + R"(, {"at": 400, "do": "stop", "server": 1}, {"at": 450, "do": "pause", "server": 2}, )" +
+            write(500, "x=2") + R"(, {"at": 700, "do": "resume", "server": 2})",
+        100);
+    EXPECT_EQ(stepWith("S2 runs again").text, "S2 runs again. S3 reaches a majority again: 2 of 3 servers.");
 }
 
 } // namespace raftarium

@@ -261,9 +261,9 @@ private:
             return false;
         const bool mustWait = (history_.record(step.events - 1).marks &
                                (raft::mark::kCommit | raft::mark::kLeader | raft::mark::kAnswer)) != 0;
-        // Words for a change of members are mostly about its request.
-        const bool beginsChange =
-            leadIn.text == step.parts.sending && (history_.record(leadIn.events - 1).marks & raft::mark::kClient) == 0;
+        // Words for a change of members are mostly about its request, unless that has had a step of its own.
+        const bool beginsChange = leadIn.text == step.parts.sending && history_.actionAt(leadIn.events - 1) &&
+                                  (history_.record(leadIn.events - 1).marks & raft::mark::kClient) == 0;
         return beginsChange || leadIn.text == step.parts.stepDown || leadIn.text == step.parts.original ||
                (!mustWait && step.parts.original.starts_with(leadIn.text));
     }
