@@ -319,10 +319,11 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
         parts.shortest = parts.brief;
     // A first election or commit only sets the scene, and the title can say how it has ended.
     if ((&step == &story.front() && step.kind == raft::StoryKind::leader) ||
-        (isRoutine && step.kind == raft::StoryKind::committed && step.event == proposed.front().event))
+        (isRoutine && step.kind == raft::StoryKind::committed && !proposed.empty() &&
+         step.event == proposed.front().event))
         parts.shortest.clear();
-    // The outcome stays longest, and whole.
-    if (step.event == proposed.back().event) {
+    // The outcome stays longest, and whole. An author's captions can have taken all panels.
+    if (!proposed.empty() && step.event == proposed.back().event) {
         raft::Text text = raft::briefTextOf(told);
         parts.brief = wordsOf(text, step, history);
         parts.shortest = wordsOf(shortOutcomeOf(std::move(text), proposed), step, history);
@@ -367,8 +368,8 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
             shortenForFigure(proposed, kept, steps, mostPanelsOf(source, branch));
     }
     // If the author takes the outcome out, a figure must not end on the trouble before it.
-    if (use == StepsFor::figure && endsTwice(story, {}) && proposed.back().event != story.back().event &&
-        source.tickAt({branch, proposed.back().event + 1, 0}) == false)
+    if (use == StepsFor::figure && endsTwice(story, {}) && !proposed.empty() &&
+        proposed.back().event != story.back().event && source.tickAt({branch, proposed.back().event + 1, 0}) == false)
         proposed.push_back(story.back());
     std::map<raft::EventIndex, std::size_t> ranks;
     if (endsTwice(proposed, kept) && !skipsToEnd(proposed, story)) {
