@@ -33013,10 +33013,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Aber %1 ist eingefroren.</translation>
     </message>
     <message>
-        <source>But %1 is cut off.</source>
-        <translation>Aber %1 ist abgeschnitten.</translation>
-    </message>
-    <message>
         <source>%1 could not have won, because it lacks the committed %2.</source>
         <translation>%1 hätte nicht gewinnen können, weil ihm das committete %2 fehlt.</translation>
     </message>
@@ -33030,7 +33026,11 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>That leaves %1 with only %2 of %3.</source>
-        <translation>Damit bleiben %1 nur %2 von %3.</translation>
+        <translation>Damit bleiben %1 nur %2 der %3.</translation>
+    </message>
+    <message>
+        <source>But %1 cannot reach %2.</source>
+        <translation>Aber %1 erreicht %2 nicht.</translation>
     </message>
 </context>
 </TS>

@@ -32981,10 +32981,6 @@ Click to go to the event that wrote it.</source>
         <translation>但 %1 已暂停。</translation>
     </message>
     <message>
-        <source>But %1 is cut off.</source>
-        <translation>但 %1 已被隔离。</translation>
-    </message>
-    <message>
         <source>%1 could not have won, because it lacks the committed %2.</source>
         <translation>%1 本就无法胜出，因为它缺少已提交的 %2。</translation>
     </message>
@@ -32999,6 +32995,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>That leaves %1 with only %2 of %3.</source>
         <translation>这样 %1 只剩 %3中的 %2 个。</translation>
+    </message>
+    <message>
+        <source>But %1 cannot reach %2.</source>
+        <translation>但 %1 无法联系到 %2。</translation>
     </message>
 </context>
 </TS>

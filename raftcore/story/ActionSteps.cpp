@@ -398,7 +398,7 @@ private:
         else if (host && host->paused)
             addSentences(text, {QT_TRANSLATE_NOOP("text", "But %1 is paused."), {nameOf(target)}});
         else if (host && cluster_.network().isCut(telling_.host->id(), target))
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "But %1 is cut off."), {nameOf(target)}});
+            addSentences(text, {QT_TRANSLATE_NOOP("text", "But %1 cannot reach %2."), text.arguments});
         return say(std::move(text), {telling_.host->id(), target});
     }
 

@@ -286,14 +286,18 @@ static bool isOutsider(const Cluster& cluster, ServerId id) {
     return isKnown;
 }
 
-/// What it means that a server is shut down which is not a member. `isRemoved` says that this is committed.
-static Text outsiderText(const Cluster& cluster, ServerId id, bool isRemoved) {
+/// Whether the entry that has taken this server out of the leader's configuration is still open.
+static bool isRemoving(const ServerState& leader, ServerId id) {
+    return leader.configurationIndex > leader.commitIndex && !leader.earlierConfigurations.empty() &&
+           leader.earlierConfigurations.back().configuration.members().contains(id);
+}
+
+/// What it means that a server is shut down which is not a member.
+static Text outsiderText(const Cluster& cluster, ServerId id) {
     const ServerState& own = cluster.server(id);
     const bool hasDisturbed =
         own.configuration.isVoter(id) && own.persistent.currentTerm > own.persistent.log.lastTerm();
-    if (const Host* leader = cluster.findHost(cluster.leader());
-        leader && !isRemoved && !hasDisturbed &&
-        leader->server.state().configurationIndex > leader->server.state().commitIndex)
+    if (cluster.leader() != 0 && !hasDisturbed && isRemoving(cluster.server(cluster.leader()), id))
         return QT_TRANSLATE_NOOP("text", "Its removal is not committed yet, but the leader already counts without it.");
     // Without a leader, the last would sound as if all were well.
     return {cluster.leader() == 0 ? QT_TRANSLATE_NOOP("text", "%1 is not a member, and now disturbs no election.")
@@ -507,7 +511,7 @@ void Narrator::observeAction(const Telling& telling) {
          (telling.cluster.leader() == 0 && members_.isRemoved(stop->server)))) {
         if (step->text.source == kCrashes)
             step->text.source = kIsShutDown;
-        addSentences(step->text, outsiderText(telling.cluster, stop->server, members_.isRemoved(stop->server)));
+        addSentences(step->text, outsiderText(telling.cluster, stop->server));
     } else if (changesLinks && (now != prospect_ || isHarmless || isNewsAgain) && now != Prospect::unknown) {
         addProspect(telling, *step, now, isFault, isHarmless);
     } else if (changesLinks && !step->isMinor && step->text.source != kLosesDisk) {

@@ -128,7 +128,7 @@ static void addRefusal(Steps& later, const StoryStep& refusal) {
 }
 
 /// Whether the step before a refusal begins the election of a later term. The picture of the refusal would be of that.
-static bool isOvertaken(const StoryStep& refusal, const StoryStep& before) {
+static bool isDuringLaterElection(const StoryStep& refusal, const StoryStep& before) {
     const std::optional<Refused> refused = refusedIn(refusal);
     const Text& text = before.text;
     const bool beginsElection =
@@ -155,7 +155,7 @@ Steps withoutAttempts(const Steps& steps) {
         const bool hasWaited = step.text.source == kTakesOverLate ||
                                (step.text.source == kTakesOver && i > 0 && steps[i - 1].text.source != kTransfers);
         // After such a read, the election that the returning server loses is only the way back to normal.
-        const bool isAside = i > read || (i > 0 && isOvertaken(step, steps[i - 1]));
+        const bool isAside = i > read || (i > 0 && isDuringLaterElection(step, steps[i - 1]));
         const bool isAttempt = (step.kind == StoryKind::election && !hasWaited) ||
                                (step.kind == StoryKind::noWinner && (!isRefusedForItsLog(step) || isAside));
         const bool isByHand = i > 0 && steps[i - 1].event == step.event && steps[i - 1].kind == StoryKind::action;

@@ -59,8 +59,9 @@ int importanceOf(Kind kind) {
 
 /// Whether a leader refuses a command. It does so only where somebody has arranged for that.
 static bool isRefusedByLeader(const StoryStep& step) {
-    return step.kind == Kind::command && step.text.source == kSent && step.commands.front().index == 0 &&
-           !step.text.next.empty() && !says(step.text, kRedirects) && !says(step.text, kRefusesWithoutLeader);
+    return step.kind == Kind::command && step.text.source == kSent && !step.commands.empty() &&
+           step.commands.front().index == 0 && !step.text.next.empty() && !says(step.text, kRedirects) &&
+           !says(step.text, kRefusesWithoutLeader);
 }
 
 static int importanceOf(const StoryStep& step) {

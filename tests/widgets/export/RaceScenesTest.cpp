@@ -200,7 +200,7 @@ TEST_F(RaceScenes, TheBracketOfAVideoExceptsALostEntry) {
 
 TEST_F(RaceScenes, AHandoverToACutOffServerIsGivenUp) {
     actHandoverToCutOffServer();
-    EXPECT_TRUE(has(texts(), "S1 must catch up first. But S1 is cut off."));
+    EXPECT_TRUE(has(texts(), "S1 must catch up first. But S3 cannot reach S1."));
     expectEverywhere("so S3 gives up the transfer");
 }
 
@@ -332,6 +332,17 @@ TEST_F(RaceScenes, APauseIsNotComparedWithACrashWhileAWriteWaits) {
             write(500, "x=2") + R"(, {"at": 700, "do": "resume", "server": 2})",
         100);
     EXPECT_EQ(stepWith("S2 runs again").text, "S2 runs again. S3 reaches a majority again: 2 of 3 servers.");
+}
+
+TEST_F(RaceScenes, CaptionsCanTakeAllPanelsOfAFigure) {
+    actCutAndStop();
+    raft::Scenario captioned = run_;
+    for (raft::EventIndex events = 11; events < 19; ++events)
+        captioned.bookmarks.push_back({"main", events, "Caption " + raft::number(events)});
+    open(raft::withStory(captioned, {true}));
+    const Texts panels = texts(StepsFor::figure);
+    EXPECT_EQ(panels.size(), 8U);
+    EXPECT_EQ(panels.back(), "Caption 18");
 }
 
 } // namespace raftarium
