@@ -144,6 +144,13 @@ void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, cons
         story = std::move(usual);
 }
 
+/// If the author takes the outcome out, a figure must not end on the trouble before it.
+void replaceUntickedOutcome(Story& proposed, const Story& story, const ExportSource& source, raft::BranchId branch) {
+    if (endsTwice(story, {}) && !proposed.empty() && proposed.back().event != story.back().event &&
+        source.tickAt({branch, proposed.back().event + 1, 0}) == false)
+        proposed.push_back(story.back());
+}
+
 /// If a video is short of time, the outcome is a better end than how things stand after it.
 void letOutcomeEnd(const Story& story, raft::BranchId branch, ExportedSteps& steps) {
     if (!endsTwice(story, {}))
@@ -332,6 +339,12 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
     return parts;
 }
 
+/// A video or a full figure opens on a cluster that has its leader, unless somebody has had a hand in that election.
+bool isUnaidedElection(const raft::StoryStep& step, const raft::BranchHistory& history) {
+    return step.kind == raft::StoryKind::leader && !history.actions().empty() &&
+           history.actions().front().event > step.event;
+}
+
 /// Adds the steps of a branch's story to its captions. A caption replaces the text of the step at its moment.
 void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor use, ExportedSteps& steps) {
     const bool proposes = steps.empty() || source.mixesStory();
@@ -346,11 +359,8 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
         proposalOf(story, static_cast<std::size_t>(std::lround(kUsualSteps * sizeOfScene(source, branch))), kept);
     if (skipsToEnd(proposed, story))
         kept.insert(proposed.back().event);
-    // A video or a full figure opens on a cluster that has its leader, unless somebody has had a hand in that election.
     if (use != StepsFor::slides && proposed.size() > (use == StepsFor::video ? 2 : kMostPanels) &&
-        proposed.front().kind == raft::StoryKind::leader && proposed.front().event != turn &&
-        !source.timeline().history(branch).actions().empty() &&
-        source.timeline().history(branch).actions().front().event > proposed.front().event)
+        proposed.front().event != turn && isUnaidedElection(proposed.front(), source.timeline().history(branch)))
         proposed.erase(proposed.begin());
     Story unaided = proposed;
     if (use == StepsFor::figure)
@@ -367,10 +377,8 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
         if (use == StepsFor::figure)
             shortenForFigure(proposed, kept, steps, mostPanelsOf(source, branch));
     }
-    // If the author takes the outcome out, a figure must not end on the trouble before it.
-    if (use == StepsFor::figure && endsTwice(story, {}) && !proposed.empty() &&
-        proposed.back().event != story.back().event && source.tickAt({branch, proposed.back().event + 1, 0}) == false)
-        proposed.push_back(story.back());
+    if (use == StepsFor::figure)
+        replaceUntickedOutcome(proposed, story, source, branch);
     std::map<raft::EventIndex, std::size_t> ranks;
     if (endsTwice(proposed, kept) && !skipsToEnd(proposed, story)) {
         ranks[proposed.back().event] = 1;

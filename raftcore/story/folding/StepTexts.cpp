@@ -464,6 +464,14 @@ static bool explainsNext(const StoryStep& step, const StoryStep& next, bool isAl
     return last.source == kNoLongerHears || (isAlone && (tellsMajorityBack(last) || takesMajority));
 }
 
+/// The step of a write that is stuck leaves the count of servers to the fault before it. Empty for other steps.
+static Text countBeforeStuckWrite(const StoryStep& step, const StoryStep& next) {
+    const auto count = std::ranges::find(step.text.next, std::string_view(kCannotCommit), &Text::source);
+    if (count == step.text.next.end() || next.kind != Kind::stuck || !says(next.text, kCopiesOnlyTo))
+        return {};
+    return {QT_TRANSLATE_NOOP("text", "That leaves %1 with only %2 of %3."), count->arguments};
+}
+
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     const bool isRefusal = step.kind == Kind::command && !step.commands.empty() && step.commands.front().index == 0;
     // The picture shows that server with a crown.
@@ -521,11 +529,8 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         if (namesOldLeaders(each) && hasTwoLeaders && stepDownOf(next).empty())
             addSentences(text, each);
     }
-    // The step of the write has left that count to this one.
-    if (const auto count = std::ranges::find(step.text.next, std::string_view(kCannotCommit), &Text::source);
-        count != step.text.next.end() && next.kind == Kind::stuck && text.next.empty() &&
-        says(next.text, kCopiesOnlyTo))
-        addSentences(text, {QT_TRANSLATE_NOOP("text", "That leaves %1 with only %2 of %3."), count->arguments});
+    if (text.next.empty())
+        addSentences(text, countBeforeStuckWrite(step, next));
     // The refusal has more to say than that a majority is back.
     if (says(step.text, kHasRaisedTerm) && says(next.text, kTermIsUseless))
         return text;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/scene/frame/StageFacts.h"
+#include "widgets/scene/picture/Canvas.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/StageLayout.h"
 
@@ -45,5 +46,14 @@ std::vector<Point> asShares(std::vector<Point> line, Size size);
 
 /// The stroke of a line between the sides of a partition.
 Stroke partingStroke(const Theme& theme, const StageSizes& sizes);
+
+/// In rows: a text for each side, for the line at the foot. If three or more have too little room, only the majority is
+/// named. `isByPlace` says "top" and "bottom" instead of the servers' names.
+std::vector<std::string> wordsOfSides(const StageFacts& facts, const RowsPlaces& rows, bool isByPlace,
+                                      const Canvas& canvas);
+
+/// In rows: labels two sides above and below the line between them, to the right of the logs. False if there is no
+/// room.
+bool drawSidesAtLine(Sketch& sketch, const StageFacts& facts, const StageLayout& layout, const Words& words);
 
 } // namespace scene

@@ -17,7 +17,6 @@
 #include "widgets/scene/stage/LinkGlyph.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageKey.h"
-#include "widgets/scene/stage/RowSides.h"
 #include "widgets/scene/stage/StageWords.h"
 
 // What stands around the cells: indexes, the bracket, labels, answers, the open message and hints.
