@@ -87,14 +87,12 @@ StoryStep changeAsOne(StepRun run) {
 /// A change that keeps its phases shows the rule of the two majorities at work, so no other needs to say it.
 void tellRuleOnce(Steps& steps) {
     bool isTold = std::ranges::any_of(steps, [](const StoryStep& each) { return each.text.source == kBeginsJoint; });
-    const auto hasRoom = [](const StoryStep& each) {
-        constexpr std::size_t kMostAsides = 3;
-        return says(each.text, kChangeNeedsBoth) && each.text.next.size() <= kMostAsides;
-    };
-    // A crowded step leaves the rule to a later one.
-    const bool hasChoice = std::ranges::any_of(steps, hasRoom);
+    const bool hasOthers = std::ranges::count_if(steps, tellsWholeChange) > 1;
     for (StoryStep& step : steps) {
-        if (says(step.text, kChangeNeedsBoth) && ((hasChoice && !hasRoom(step)) || std::exchange(isTold, true)))
+        // With several changes, a crowded first one does without. At a later one, the rule would seem to be new.
+        constexpr std::size_t kMostAsides = 3;
+        if (says(step.text, kChangeNeedsBoth) &&
+            (std::exchange(isTold, true) || (step.text.next.size() > kMostAsides && hasOthers)))
             std::erase(step.text.next, Text(kChangeNeedsBoth));
     }
 }

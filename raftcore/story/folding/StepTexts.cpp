@@ -496,8 +496,9 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
         return {QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses %2."), step.text.arguments};
     if (isRefusal || step.text.source == kChangeCommitted || (isAlone && tellsSeveralStops(step.text)))
         return briefTextOf(step);
+    // How long it has taken can be the reason for the write.
     if (isAlone && tellsSendingAndCommit(step))
-        return firstSentenceOf(step.text);
+        return briefTextOf(step);
     // Nothing else says where the command comes from.
     if (step.text.source == kOneCommitted && shortestTextOf(step) == commitOf(step))
         return {QT_TRANSLATE_NOOP("text", "A client's %1 is committed."), commitOf(step).arguments};

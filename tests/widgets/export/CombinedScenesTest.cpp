@@ -135,13 +135,13 @@ TEST_F(CombinedScenes, TheRefusalBeforeASnapshotGivesWayToAWrite) {
     EXPECT_FALSE(has(textsOfGif(), "tries an earlier index"));
 }
 
-TEST_F(CombinedScenes, ACrowdedChangeLeavesTheRuleToALaterOne) {
+TEST_F(CombinedScenes, ASecondChangeDoesNotSeemToHaveARuleOfItsOwn) {
     act(R"({"at": 357, "do": "stop", "server": 1},
            {"at": 496, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "method": "joint"},
            {"at": 788, "do": "changeConfiguration", "voters": [2, 3, 4], "method": "joint"},
            {"at": 956, "do": "stop", "server": 3})",
         160, 3, R"({"jointConsensus": true})");
-    EXPECT_TRUE(stepWith("The change needs an old and a new majority.").text.contains("remove S1"));
+    EXPECT_FALSE(stepWith("remove S1").text.contains("needs an old and a new majority"));
 }
 
 TEST_F(CombinedScenes, AReadMissesASwapThatOnlyACrashedLeaderApplied) {

@@ -265,7 +265,9 @@ TEST_F(RaceScenes, AServerIsAMemberUntilItsRemovalIsCommitted) {
 }
 
 TEST_F(RaceScenes, AVideoWithItsTextBelowNamesAllItsMessages) {
-    actShutdownBeforeRemovalCommits();
+    act(write(250, "lock=free") + R"(, {"at": 300, "do": "transfer", "to": 1}, )" + write(450, "cas lock free bob") +
+            ", " + write(550, "cas lock free amy"),
+        90, 3, kAllOperations);
     for (const char* kind : {"RequestVote", "TimeoutNow", "vote granted", "heartbeat"})
         EXPECT_TRUE(has(wordsOfLastFrame(), kind)) << kind;
 }
@@ -343,6 +345,28 @@ TEST_F(RaceScenes, CaptionsCanTakeAllPanelsOfAFigure) {
     const Texts panels = texts(StepsFor::figure);
     EXPECT_EQ(panels.size(), 8U);
     EXPECT_EQ(panels.back(), "Caption 18");
+}
+
+TEST_F(RaceScenes, AVideoDoesNotCountAJointEntryThatGoesWell) {
+    actShutdownBeforeRemovalCommits();
+    const scene::VideoScript video = gif();
+    const scene::SheetLook look = source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
+    const auto isJoint = [this](const scene::VideoFrame& each) {
+        return !history().stateAfter(each.events).server(3).configuration.outgoing.empty();
+    };
+    const auto frame = std::ranges::find_if(video.frames, isJoint);
+    ASSERT_NE(frame, video.frames.end());
+    const Texts written = wordsOn(source_->frame(video, static_cast<std::size_t>(frame - video.frames.begin()), look));
+    EXPECT_TRUE(has(written, "joint"));
+    EXPECT_FALSE(has(written, "is confirmed by"));
+}
+
+TEST_F(RaceScenes, AFastWriteWithoutAPanelKeepsItsTime) {
+    act(R"({"at": 400.701, "do": "disk", "server": 1, "state": "slow"}, )" + write(504, "x=1") +
+            R"(, {"at": 825.314, "do": "stop", "server": 2}, )" + write(996, "x=2") +
+            R"(, {"at": 1213.204, "do": "restart", "server": 2}, )" + write(1494, "x=3"),
+        179);
+    EXPECT_TRUE(has(texts(StepsFor::figure), "x=1 to S3, and it is committed. That took"));
 }
 
 } // namespace raftarium

@@ -324,7 +324,7 @@ Picture SheetMaker::stageOfSlide(const SlideLayout& slide, const Canvas& canvas)
     const Rect row{0, canvas.size.height - height, canvas.size.width, height};
     const bool needsKey = state_.key && slide.text.y > 0 && frame_->options.hasRows() && frame_->options.isOfStory;
     // A text below the stage has no room for the key. It gets a line of its own, unless many rows need that room.
-    constexpr std::size_t kMostRowsAboveKey = 4;
+    constexpr std::size_t kMostRowsAboveKey = 3;
     const double line =
         needsKey && frame_->options.room.servers <= kMostRowsAboveKey ? MessageKey::lineHeight(fontSize) : 0;
     const Canvas above{{row.width, row.y - line}, canvas.theme, measure_, words_};

@@ -2,6 +2,7 @@
 #include "widgets/scene/stage/Rows.h"
 
 #include "raftcore/check/DefectText.h"
+#include "raftcore/story/Standing.h"
 #include "widgets/scene/frame/Details.h"
 #include "widgets/scene/frame/LinkWords.h"
 #include "widgets/scene/logs/EntryCell.h"
@@ -599,7 +600,10 @@ private:
             const std::size_t side = (first + i) % sides.size();
             add({Subject::side, 0, 0, side}, sides[side], Weight::semiBold, theme_.ink);
         }
-        if (facts_.joint) {
+        // In a video, the count of a change that goes well is gone before it has reached a majority.
+        const bool isPassing = frame_.options.isOfStory && !facts_.hasArrows && facts_.joint &&
+                               raft::story::prospectOf(frame_.cluster) == raft::story::Prospect::leaderHasMajority;
+        if (facts_.joint && !isPassing) {
             std::string count = majoritySentence(facts_, words);
             if (count.empty() || !fits(count, {plain_.size, Weight::semiBold}, rows_.foot.right() - at.x))
                 count = raft::listOf(majorityLines(facts_, words), " · ");
