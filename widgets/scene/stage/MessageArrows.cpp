@@ -159,10 +159,12 @@ void spreadBeyondLinks(std::vector<DrawnArrow>& arrows, const StageFacts& facts,
     std::vector<DrawnArrow*> free;
     std::vector<Route> lanes;
     for (DrawnArrow& each : arrows) {
-        if (links.contains(linkId(each.fact->from, each.fact->to)))
+        // On its way out, a shorter arrow would cross the sign of the cut.
+        const Route lane = laneBetween(layout, each.fact->from, each.fact->to);
+        if (links.contains(linkId(each.fact->from, each.fact->to)) || lane.from.x > outermost)
             continue;
         free.push_back(&each);
-        lanes.push_back(laneBetween(layout, each.fact->from, each.fact->to));
+        lanes.push_back(lane);
     }
     const double step = spreadLanes(lanes, layout, outermost);
     for (std::size_t i = 0; step > layout.rows->laneStep && i < free.size(); ++i) {
