@@ -206,7 +206,8 @@ TEST_F(EditingSteps, ARewordedStepEndsInTheWindowWithTheNextStep) {
 TEST_F(EditingSteps, AStepThatIsOnlyNamedHasHalfATickAndCanBeDropped) {
     actLongScene();
     openSteps(ExportPurpose::paper);
-    int row = 0;
+    // The crash of the first leader gets other words when it opens the figure.
+    int row = 2;
     while (row < list_->count() && list_->item(row)->checkState() != Qt::PartiallyChecked)
         ++row;
     ASSERT_LT(row, list_->count());
@@ -217,7 +218,8 @@ TEST_F(EditingSteps, AStepThatIsOnlyNamedHasHalfATickAndCanBeDropped) {
     for (const Qt::CheckState next : {Qt::Checked, Qt::Unchecked, Qt::PartiallyChecked}) {
         toggle(row);
         EXPECT_EQ(list_->item(row)->checkState(), next);
-        EXPECT_EQ(ticked().filter(words).size(), named - (next == Qt::Unchecked ? 1 : 0));
+        EXPECT_EQ(ticked().filter(words).size(), named - (next == Qt::Unchecked ? 1 : 0))
+            << words.toStdString() << " in " << ticked().join('\n').toStdString();
     }
 }
 

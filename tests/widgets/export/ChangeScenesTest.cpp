@@ -276,7 +276,8 @@ TEST_F(StalledRemoval, TheOutageLastsUntilTheWriteIsCommitted) {
 
 TEST_F(StalledRemoval, TheObstacleIsToldOnce) {
     EXPECT_TRUE(has({stepWith("cannot commit the change").text}, "reaches only 1"));
-    EXPECT_EQ(stepWith("A client sends").text, "A client sends x=2 to S3. S3 appends it, but cannot commit it.");
+    EXPECT_EQ(stepWith("A client sends").text,
+              "A client sends x=2 to S3. S3 can copy it only to S2, and so cannot commit it.");
 }
 
 TEST_F(StalledRemoval, AServerDoesNotCatchUpOnACommandAfterTheCommitThatNeededIt) {
