@@ -286,9 +286,11 @@ static bool isOutsider(const Cluster& cluster, ServerId id) {
     return isKnown;
 }
 
-/// Whether the entry that has taken this server out of the leader's configuration is still open.
-static bool isRemoving(const ServerState& leader, ServerId id) {
-    return leader.configurationIndex > leader.commitIndex && !leader.earlierConfigurations.empty() &&
+/// Whether the entry that has taken this server out of the leader's configuration is still open. A new leader may
+/// not know that it is committed.
+static bool isRemoving(const Cluster& cluster, ServerId id) {
+    const ServerState& leader = cluster.server(cluster.leader());
+    return leader.configurationIndex > cluster.committed().lastIndex() && !leader.earlierConfigurations.empty() &&
            leader.earlierConfigurations.back().configuration.members().contains(id);
 }
 
@@ -297,7 +299,7 @@ static Text outsiderText(const Cluster& cluster, ServerId id) {
     const ServerState& own = cluster.server(id);
     const bool hasDisturbed =
         own.configuration.isVoter(id) && own.persistent.currentTerm > own.persistent.log.lastTerm();
-    if (cluster.leader() != 0 && !hasDisturbed && isRemoving(cluster.server(cluster.leader()), id))
+    if (cluster.leader() != 0 && !hasDisturbed && isRemoving(cluster, id))
         return QT_TRANSLATE_NOOP("text", "Its removal is not committed yet, but the leader already counts without it.");
     // Without a leader, the last would sound as if all were well.
     return {cluster.leader() == 0 ? QT_TRANSLATE_NOOP("text", "%1 is not a member, and now disturbs no election.")

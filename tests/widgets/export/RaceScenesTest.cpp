@@ -369,4 +369,15 @@ TEST_F(RaceScenes, AFastWriteWithoutAPanelKeepsItsTime) {
     EXPECT_TRUE(has(texts(StepsFor::figure), "x=1 to S3, and it is committed. That took"));
 }
 
+TEST_F(RaceScenes, ARemovalIsCommittedEvenIfTheNewLeaderIsUnaware) {
+    act(R"({"at": 300, "do": "removeServer", "server": 1}, {"at": 341.303, "do": "stop", "server": 3},
+           {"at": 380, "do": "timeout", "server": 2}, {"at": 420, "do": "stop", "server": 1})",
+        75, 5, kAllOperations);
+    const ExportedStep shutdown = stepWith("S1 is shut down.");
+    const raft::Cluster then = history().stateAfter(shutdown.moment.events);
+    ASSERT_EQ(then.leader(), 2U);
+    ASSERT_LT(then.server(2).commitIndex, then.server(2).configurationIndex);
+    EXPECT_TRUE(shutdown.text.contains("It is not a member, so the cluster does not miss it."));
+}
+
 } // namespace raftarium
