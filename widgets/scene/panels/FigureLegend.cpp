@@ -214,6 +214,10 @@ Picture legendOf(const LegendMarks& marks, const Canvas& canvas) {
     Samples samples(sketch, canvas.words, 1, true);
     sketch.line({kEdge, 1}, {canvas.size.width - kEdge, 1}, {canvas.theme.line, 1, {}});
     Point next{kEdge, 6};
+    const auto drawWords = [&](const std::vector<std::string>& lines, double x) {
+        sketch.lines({x, next.y + kLine / 2 - 7.5 * static_cast<double>(lines.size())}, lines, font, canvas.theme.ink,
+                     15, 12);
+    };
     const LegendExample* entry = nullptr;
     for (const auto& [position, example] : marks) {
         const FigureItem& item = kFigureSamples[position];
@@ -232,17 +236,22 @@ Picture legendOf(const LegendMarks& marks, const Canvas& canvas) {
         entry = isState && !entry ? &example : entry;
         samples.take(isState ? LegendExample{entry->term, {}} : example);
         samples.draw({next.x, next.y, sample, kLine}, item.sample);
-        const auto lines = wrapped(canvas.measure, words, font, canvas.size.width - kEdge - next.x - indent + 1, 3);
-        sketch.lines({next.x + indent, next.y + kLine / 2 - 7.5 * static_cast<double>(lines.size())}, lines, font,
-                     canvas.theme.ink, 15, 12);
+        drawWords(wrapped(canvas.measure, words, font, canvas.size.width - kEdge - next.x - indent + 1, 3),
+                  next.x + indent);
         next.x += width + kBetweenItems;
     }
     const std::string note = canvas.words.say(
         QT_TRANSLATE_NOOP("text", "Each term has its colour. The bold number at a server or in an entry is its term."));
-    const double bottom =
-        sketch.lines({kEdge, next.y + kLine}, wrapped(canvas.measure, note, font, canvas.size.width - 2 * kEdge, 4),
-                     font, canvas.theme.ink, 17, 15);
-    const Size size{canvas.size.width, bottom + kEdge};
+    // Beside the last samples, it costs the figure no height.
+    const auto beside = wrapped(canvas.measure, note, font, std::max(1.0, canvas.size.width - kEdge - next.x), 3);
+    double bottom = next.y + kLine;
+    if (beside.size() <= 2)
+        drawWords(beside, next.x);
+    else
+        bottom =
+            kEdge + sketch.lines({kEdge, bottom}, wrapped(canvas.measure, note, font, canvas.size.width - 2 * kEdge, 4),
+                                 font, canvas.theme.ink, 17, 15);
+    const Size size{canvas.size.width, bottom};
     return {size, canvas.theme.stage, {std::move(sketch).layer(LayerKind::bodies, true)}, {}};
 }
 

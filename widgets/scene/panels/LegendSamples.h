@@ -229,19 +229,16 @@ private:
         if (state != EntryState::lost)
             return drawEntry(sketch_, cellIn(place), {3, example_.term, state}, example_.command, cellFonts());
         const double font = cellFonts().command;
-        // A figure has shown this command on one line.
-        const double needed = sketch_.measure().width(example_.command, {font, Weight::medium}) + font;
-        const Rect usual = cellIn(place).moved({0, 6 * unit_});
-        const Rect cell = around(usual.center(), std::clamp(needed, usual.width, place.width), usual.height);
-        drawEntry(sketch_, cell, {3, isForFigure_ ? example_.term : 3, EntryState::known},
-                  isForFigure_ ? example_.command : "z=4", cellFonts());
+        const Rect cell = cellIn(place).moved({0, 6 * unit_});
         const EntryFact former{3, isForFigure_ ? example_.number : 2, state};
         ReplacedTag tag = replacedTags({{cell, former}}, font, sketch_.measure(), words_).front();
-        if (!example_.tag.empty()) {
-            tag.text = example_.tag;
-            tag.place =
-                around({cell.center().x, tag.place.center().y},
-                       sketch_.measure().width(tag.text, {font, Weight::semiBold}) + font / 2, tag.place.height);
+        // Below a figure, the tag stands alone. Above an entry, it would touch the line before.
+        if (isForFigure_) {
+            tag.text = example_.tag.empty() ? tag.text : example_.tag;
+            tag.place = around(place.center(), sketch_.measure().width(tag.text, {font, Weight::semiBold}) + font / 2,
+                               tag.place.height);
+        } else {
+            drawEntry(sketch_, cell, {3, 3, EntryState::known}, "z=4", cellFonts());
         }
         drawTag(sketch_, tag, font);
     }

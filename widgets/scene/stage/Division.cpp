@@ -496,7 +496,7 @@ std::vector<std::string> wordsOfSides(const StageFacts& facts, const RowsPlaces&
                                           : elided(canvas.measure, namesOn(named, facts), font,
                                                    std::max(rows.foot.width / 4, 7 * font.size));
         // Beside the names of a majority of the servers, "no majority" alone would look false.
-        std::string brief = !facts.sides[side].decides && facts.sides[side].couldDecide ? numbers : name;
+        std::string brief = !isByPlace && !facts.sides[side].decides && facts.sides[side].couldDecide ? numbers : name;
         if (isByPlace && !idle.empty())
             //: %1 names the servers on that side that are stopped, or have no vote
             brief = words.say({QT_TRANSLATE_NOOP("text", "majority without %1"), {namesOn(idle, facts)}});

@@ -262,7 +262,7 @@ private:
         const Font font = labelFont(geometry_, Weight::regular);
         const Color ink = fact.health == Health::stopped ? theme_.soft : theme_.ink;
         const Font large = labelFont(geometry_, Weight::bold);
-        const double apart = hasTwoLines(geometry_) ? 0.28 * (font.size + large.size) : 0;
+        const double apart = halfOfLabelGap();
         const std::string term = canvas_.words.say({QT_TRANSLATE_NOOP("text", "term %1"), {number}});
         const std::string vote = voteWords(fact);
         // Without a line of its own, a follower's vote takes the place of its role.
@@ -282,7 +282,7 @@ private:
         if (apart == 0 && fits(role, font, end - at.x))
             write(role, at, end, font, theme_.soft);
         if (hasVoteLine() && fits(vote, plain_, end - rows_.labels.x))
-            write(vote, {rows_.labels.x, at.y + 0.56 * (large.size + plain_.size)}, end, plain_, theme_.ink);
+            write(vote, {rows_.labels.x, voteLineBelow(disc)}, end, plain_, theme_.ink);
         const double height = std::max(geometry_.cell.height, 2 * apart + 1.3 * font.size);
         const Rect place{rows_.labels.x - 4, disc.y - height / 2, rows_.labels.width, height};
         if (logs_.isBoard())
@@ -307,6 +307,15 @@ private:
                 left + size.width <= canvas_.size.width)
                 return drawBadges(top_, badges, {left, disc.y - size.height / 2, size.width, size.height}, reach, text);
         }
+    }
+
+    /// How far the role stands above the middle of its row, and the term below it.
+    [[nodiscard]] double halfOfLabelGap() const {
+        return hasTwoLines(geometry_) ? 0.28 * (bold_.size + labelFont(geometry_, Weight::bold).size) : 0;
+    }
+    /// The middle of the words about a server's vote.
+    [[nodiscard]] double voteLineBelow(Point disc) const {
+        return disc.y + halfOfLabelGap() + 0.56 * (labelFont(geometry_, Weight::bold).size + plain_.size);
     }
 
     [[nodiscard]] bool hasVoteLine() const {
@@ -620,7 +629,8 @@ private:
             add({Subject::hint, 0, 0, 0}, shownHint(facts_, frame_, words), Weight::medium, theme_.ink);
         if (!details_.nextIndex && !details_.matchIndex) {
             // In low rows, the vote of the last server reaches into this line.
-            if (frame_.options.isRecording && hasVoteLine() && !voteWords(facts_.servers.back()).empty())
+            if (frame_.options.isRecording && hasVoteLine() && !voteWords(facts_.servers.back()).empty() &&
+                voteLineBelow(layout_.seats.back().center) + 1.1 * plain_.size > at.y)
                 at.x = std::max(at.x, rows_.labels.right());
             if (needsEntryKey(frame_))
                 drawEntryKey(words_, {at.x, rows_.foot.y, rows_.foot.right() - at.x, rows_.foot.height}, facts_, logs_,
