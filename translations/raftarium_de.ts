@@ -32375,14 +32375,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 fallen aus.</translation>
     </message>
     <message>
-        <source>%1 has caught up as a learner.</source>
-        <translation>%1 hat als Learner aufgeholt.</translation>
-    </message>
-    <message>
-        <source>%1 have caught up as learners.</source>
-        <translation>%1 haben als Learner aufgeholt.</translation>
-    </message>
-    <message>
         <source>%1 have voted for it.</source>
         <translation>%1 haben für ihn gestimmt.</translation>
     </message>
@@ -32393,14 +32385,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>has just begun</source>
         <translation>hat gerade begonnen</translation>
-    </message>
-    <message>
-        <source>%2 finds out what %1 lacks, and sends it.</source>
-        <translation>%2 findet heraus, was bei %1 fehlt, und schickt es.</translation>
-    </message>
-    <message>
-        <source>%2 finds out what %1 lack, and sends it.</source>
-        <translation>%2 findet heraus, was bei %1 fehlt, und schickt es ihnen.</translation>
     </message>
     <message>
         <source>An attempt by %1 has failed.</source>
@@ -32497,10 +32481,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A majority is now %1 of %2.</source>
         <translation>Eine Mehrheit sind jetzt %1 von %2.</translation>
-    </message>
-    <message>
-        <source>The change needs an old and a new majority.</source>
-        <translation>Die Änderung braucht eine alte und eine neue Mehrheit.</translation>
     </message>
     <message>
         <source>But no heartbeat reaches %1 in time.</source>
@@ -32973,10 +32953,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Wiederholung hat den Platz des ersten Versuchs eingenommen, der nie committet wurde.</translation>
     </message>
     <message>
-        <source>After a joint configuration, the change is committed: %1 are the voters.</source>
-        <translation>Nach einer gemeinsamen Konfiguration ist die Änderung committet: %1 sind die Wähler.</translation>
-    </message>
-    <message>
         <source>%1 has asked for votes without success, and now knows of term %2.</source>
         <translation>%1 hat erfolglos um Stimmen gebeten und kennt nun Term %2.</translation>
     </message>
@@ -33031,6 +33007,82 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>But %1 cannot reach %2.</source>
         <translation>Aber %1 erreicht %2 nicht.</translation>
+    </message>
+    <message>
+        <source>The learner %1 catches up.</source>
+        <translation>Der Learner %1 holt auf.</translation>
+    </message>
+    <message>
+        <source>The learners %1 catch up.</source>
+        <translation>Die Learner %1 holen auf.</translation>
+    </message>
+    <message>
+        <source>%1 has caught up, so a joint configuration begins.</source>
+        <translation>%1 hat aufgeholt, also beginnt eine gemeinsame Konfiguration.</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, %2 is a voter.</source>
+        <translation>Nach einer gemeinsamen Konfiguration ist %2 Wähler.</translation>
+    </message>
+    <message>
+        <source>Once %2 has caught up, a joint configuration makes it a voter.</source>
+        <translation>Sobald %2 aufgeholt hat, macht ihn eine gemeinsame Konfiguration zum Wähler.</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, %3 is no longer a voter.</source>
+        <translation>Nach einer gemeinsamen Konfiguration ist %3 kein Wähler mehr.</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, %2 has replaced %3.</source>
+        <translation>Nach einer gemeinsamen Konfiguration hat %2 den Platz von %3.</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, %1 are the voters.</source>
+        <translation>Nach einer gemeinsamen Konfiguration sind %1 die Wähler.</translation>
+    </message>
+    <message>
+        <source>%1 have caught up, so a joint configuration begins.</source>
+        <translation>%1 haben aufgeholt, also beginnt eine gemeinsame Konfiguration.</translation>
+    </message>
+    <message>
+        <source>%2 is now a voter.</source>
+        <translation>%2 ist jetzt Wähler.</translation>
+    </message>
+    <message>
+        <source>The committed %2 has survived.</source>
+        <translation>%2 war committet und ist erhalten geblieben.</translation>
+    </message>
+    <message>
+        <source>A partition cuts off %1.</source>
+        <translation>Eine Partition trennt %1 ab.</translation>
+    </message>
+    <message>
+        <source>The higher term of %3 deposes %1.</source>
+        <translation>Der höhere Term von %3 setzt %1 ab.</translation>
+    </message>
+    <message>
+        <source>%1 takes a snapshot, and shortens its log.</source>
+        <translation>%1 legt einen Snapshot an und kürzt sein Log.</translation>
+    </message>
+    <message>
+        <source>%1 has to send %2 its snapshot.</source>
+        <translation>%1 muss %2 seinen Snapshot schicken.</translation>
+    </message>
+    <message>
+        <source>So %1 is lost.</source>
+        <translation>Damit ist %1 verloren.</translation>
+    </message>
+    <message>
+        <source>%1 can get at most %2 of %3 votes.</source>
+        <translation>%1 kann höchstens %2 der %3 Stimmen bekommen.</translation>
+    </message>
+    <message>
+        <source>%2 brings %1 up to date.</source>
+        <translation>%2 bringt %1 auf den neuesten Stand.</translation>
+    </message>
+    <message>
+        <source>%2 is too late, so %1 gives up the transfer.</source>
+        <translation>%2 kommt zu spät, also gibt %1 die Übergabe auf.</translation>
     </message>
 </context>
 </TS>

@@ -32343,14 +32343,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 停机。</translation>
     </message>
     <message>
-        <source>%1 has caught up as a learner.</source>
-        <translation>%1 已作为学习者追上日志。</translation>
-    </message>
-    <message>
-        <source>%1 have caught up as learners.</source>
-        <translation>%1 已作为学习者追上日志。</translation>
-    </message>
-    <message>
         <source>%1 have voted for it.</source>
         <translation>%1 投了它的票。</translation>
     </message>
@@ -32361,14 +32353,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>has just begun</source>
         <translation>刚刚开始</translation>
-    </message>
-    <message>
-        <source>%2 finds out what %1 lacks, and sends it.</source>
-        <translation>%2 查明 %1 缺少的内容，并发给它。</translation>
-    </message>
-    <message>
-        <source>%2 finds out what %1 lack, and sends it.</source>
-        <translation>%2 查明 %1 缺少的内容，并发给它们。</translation>
     </message>
     <message>
         <source>An attempt by %1 has failed.</source>
@@ -32465,10 +32449,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A majority is now %1 of %2.</source>
         <translation>现在多数派是 %2 个中的 %1 个。</translation>
-    </message>
-    <message>
-        <source>The change needs an old and a new majority.</source>
-        <translation>这次变更需要新旧两个多数派。</translation>
     </message>
     <message>
         <source>But no heartbeat reaches %1 in time.</source>
@@ -32941,10 +32921,6 @@ Click to go to the event that wrote it.</source>
         <translation>重试取代了第一次尝试，后者从未提交。</translation>
     </message>
     <message>
-        <source>After a joint configuration, the change is committed: %1 are the voters.</source>
-        <translation>经过联合配置，变更已提交：投票成员是 %1。</translation>
-    </message>
-    <message>
         <source>%1 has asked for votes without success, and now knows of term %2.</source>
         <translation>%1 请求投票未果，现已得知任期 %2。</translation>
     </message>
@@ -32999,6 +32975,82 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>But %1 cannot reach %2.</source>
         <translation>但 %1 无法联系到 %2。</translation>
+    </message>
+    <message>
+        <source>The learner %1 catches up.</source>
+        <translation>学习者 %1 追上日志。</translation>
+    </message>
+    <message>
+        <source>The learners %1 catch up.</source>
+        <translation>学习者 %1 追上日志。</translation>
+    </message>
+    <message>
+        <source>%1 has caught up, so a joint configuration begins.</source>
+        <translation>%1 已追上日志，于是联合配置开始。</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, %2 is a voter.</source>
+        <translation>经过联合配置，%2 成为投票成员。</translation>
+    </message>
+    <message>
+        <source>Once %2 has caught up, a joint configuration makes it a voter.</source>
+        <translation>%2 追上日志后，经过联合配置成为投票成员。</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, %3 is no longer a voter.</source>
+        <translation>经过联合配置，%3 不再是投票成员。</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, %2 has replaced %3.</source>
+        <translation>经过联合配置，%2 取代了 %3。</translation>
+    </message>
+    <message>
+        <source>After a joint configuration, %1 are the voters.</source>
+        <translation>经过联合配置，投票成员是 %1。</translation>
+    </message>
+    <message>
+        <source>%1 have caught up, so a joint configuration begins.</source>
+        <translation>%1 已追上日志，于是联合配置开始。</translation>
+    </message>
+    <message>
+        <source>%2 is now a voter.</source>
+        <translation>%2 现在是投票成员。</translation>
+    </message>
+    <message>
+        <source>The committed %2 has survived.</source>
+        <translation>已提交的 %2 保留了下来。</translation>
+    </message>
+    <message>
+        <source>A partition cuts off %1.</source>
+        <translation>分区隔离了 %1。</translation>
+    </message>
+    <message>
+        <source>The higher term of %3 deposes %1.</source>
+        <translation>%3 更高的任期使 %1 退位。</translation>
+    </message>
+    <message>
+        <source>%1 takes a snapshot, and shortens its log.</source>
+        <translation>%1 生成快照，并缩短日志。</translation>
+    </message>
+    <message>
+        <source>%1 has to send %2 its snapshot.</source>
+        <translation>%1 只能把快照发给 %2。</translation>
+    </message>
+    <message>
+        <source>So %1 is lost.</source>
+        <translation>于是 %1 丢失了。</translation>
+    </message>
+    <message>
+        <source>%1 can get at most %2 of %3 votes.</source>
+        <translation>%1 最多只能得到 %3 票中的 %2 票。</translation>
+    </message>
+    <message>
+        <source>%2 brings %1 up to date.</source>
+        <translation>%2 为 %1 补齐日志。</translation>
+    </message>
+    <message>
+        <source>%2 is too late, so %1 gives up the transfer.</source>
+        <translation>%2 没能及时接任，所以 %1 放弃转移。</translation>
     </message>
 </context>
 </TS>

@@ -619,8 +619,7 @@ void Commands::tellLost(const Telling& telling, const std::vector<Key>& keys, bo
     const std::vector<std::string> names{commandNamesBeside(lost, others, Place::atBeginning)};
     Text text =
         isReplaced
-            ? counted(lost.size(),
-                      QT_TRANSLATE_NOOP("text", "%1 is lost: a different entry is committed in its place."),
+            ? counted(lost.size(), kLosesItsPlace,
                       QT_TRANSLATE_NOOP("text", "%1 are lost: different entries are committed in their places."), names)
             : counted(lost.size(), kIsHeldNowhere,
                       QT_TRANSLATE_NOOP("text", "%1 are lost: no server holds them any more."), names);

@@ -9,6 +9,9 @@
 
 namespace raft::story {
 
+inline constexpr const char* kLosesItsPlace =
+    QT_TRANSLATE_NOOP("text", "%1 is lost: a different entry is committed in its place.");
+
 class Commands {
 public:
     explicit Commands(const Cluster& start);

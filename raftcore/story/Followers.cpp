@@ -327,12 +327,7 @@ void Followers::observeLeader(const Telling& telling) {
             repair.searchedFrom = because.values[of::PeerIndex::before];
         const std::vector<std::string> names{telling.name(), telling.cluster.nameOf(peer)};
         if (!isBack && canTakeSnapshot(*follower, telling) && !std::exchange(repair.getsSnapshot, true))
-            telling.tell(
-                StoryKind::snapshot,
-                {QT_TRANSLATE_NOOP("text",
-                                   "%1 no longer has the entries that it wants to send to %2, and sends its snapshot."),
-                 names},
-                {state.id, peer});
+            telling.tell(StoryKind::snapshot, {kSendsSnapshot, names}, {state.id, peer});
         else if (isBack && (++repair.stepsBack == 2 || skips) &&
                  std::exchange(repairTerm_, state.persistent.currentTerm) != state.persistent.currentTerm)
             // For a server that joins with an empty log, that is routine.

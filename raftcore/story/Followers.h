@@ -9,6 +9,8 @@ namespace raft::story {
 
 inline constexpr const char* kCaughtUpAfterSnapshot =
     QT_TRANSLATE_NOOP("text", "%1 has caught up, from a snapshot and the entries after it.");
+inline constexpr const char* kSendsSnapshot =
+    QT_TRANSLATE_NOOP("text", "%1 no longer has the entries that it wants to send to %2, and sends its snapshot.");
 inline constexpr const char* kTakesSnapshot =
     QT_TRANSLATE_NOOP("text", "%1 takes a snapshot of its state, and discards its log up to entry %2.");
 

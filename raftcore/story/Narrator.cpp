@@ -376,7 +376,7 @@ static void addRaisedTerm(Text& text, const Cluster& cluster, Term won) {
         if (term > won)
             raised.insert(host.id());
     }
-    if (won == 0 || highest <= won + 2)
+    if (won == 0 || highest <= won + 1)
         return;
     // One reason for the jump of a term is enough.
     std::erase_if(text.next, [](const Text& each) { return each.source == kLaterTermWaits; });

@@ -106,10 +106,15 @@ Text shortfallOf(const Cluster& cluster, ServerId asker, MessageKind request) {
         return host.isActive() && !reached.contains(host.id()) &&
                explaining::passes(cluster, request, asker, host.id());
     };
-    if (members.outgoing.empty() && std::none_of(cluster.hosts().begin(), cluster.hosts().end(), isOnlyHalfLinked))
-        return share(kReachesOnly, members.voters);
-    if (members.outgoing.empty())
+    if (members.outgoing.empty() && std::ranges::any_of(cluster.hosts(), isOnlyHalfLinked))
         return share(kHearsOnly, members.voters);
+    // The picture counts the votes that a candidate has so far, and a count of servers would seem to contradict that.
+    if (members.outgoing.empty() && request == MessageKind::requestVote)
+        return {kGetsTooFewVotes,
+                {cluster.nameOf(asker), number(reached.intersection(members.voters).size()),
+                 number(members.voters.size())}};
+    if (members.outgoing.empty())
+        return share(kReachesOnly, members.voters);
     if (reached.intersection(members.voters).size() >= members.votesNeeded())
         return share(QT_TRANSLATE_NOOP("text", "%1 needs both majorities, but reaches only %2 of the old voters %3."),
                      members.outgoing);

@@ -16,6 +16,7 @@ inline constexpr const char* kWasQueued = QT_TRANSLATE_NOOP("text", "The news wa
 inline constexpr const char* kRunsWithFullDisk = QT_TRANSLATE_NOOP("text", "%1 runs, but its disk is full.");
 inline constexpr const char* kOtherSideIsShort =
     QT_TRANSLATE_NOOP("text", "Without %1, the other side has no majority either.");
+inline constexpr const char* kGetsTooFewVotes = QT_TRANSLATE_NOOP("text", "%1 can get at most %2 of %3 votes.");
 inline constexpr const char* kHasRaisedTerm =
     QT_TRANSLATE_NOOP("text", "Failed elections have raised the term of %2 to %1.");
 

@@ -112,33 +112,41 @@ Story proposalOf(const Story& story, std::size_t most, const std::set<raft::Even
     return proposed;
 }
 
-/// A scene of more than five actions gets two more, if its logs leave room for them on a page. Configurations need wide
-/// cells and high rows, and so do long commands beside values. With many servers, only four of such panels fit.
-std::size_t mostPanelsOf(ExportSource& source, raft::BranchId branch) {
+/// How many panels a figure has as a rule, and how many if those would tell less.
+struct PanelCounts {
+    std::size_t usual = kMostPanels;
+    std::size_t most = kMostPanels;
+};
+
+/// A scene of more than five actions can get two more, if its logs leave room for them on a page. Configurations need
+/// wide cells and high rows, and so do long commands beside values. With four servers, six of such panels fill a page,
+/// and with five they do not fit.
+PanelCounts panelCountsOf(ExportSource& source, raft::BranchId branch) {
     const raft::Cluster end = source.timeline().history(branch).stateAfter(exportedPartOf(source, branch).second);
     const auto hasLongChange = [](const raft::Host& host) { return host.server.state().configurationIndex > 3; };
     const bool hasLongValues = source.isAboutValues() && widthOfLogs(end) > 2 * kMostPanels;
-    if (end.hosts().size() >= 5 && (hasLongValues || std::ranges::any_of(end.hosts(), hasLongChange)))
-        return kMostPanels - 2;
+    if (end.hosts().size() >= 4 && (hasLongValues || std::ranges::any_of(end.hosts(), hasLongChange)))
+        return {kMostPanels - 2, end.hosts().size() == 4 ? kMostPanels : kMostPanels - 2};
     const bool isShort = widthOfLogs(end) <= (end.hosts().size() > 3 ? 2U : source.isAboutValues() ? 3U : 4U);
-    return kMostPanels + (sizeOfScene(source, branch) > 1 && isShort ? 2 : 0);
+    return {.most = kMostPanels + (sizeOfScene(source, branch) > 1 && isShort ? 2 : 0)};
 }
 
 /// A figure has the captions, and as many steps as there is room for beside them.
 void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, const ExportedSteps& captions,
-                      std::size_t room) {
+                      PanelCounts panels) {
     if (endsTwice(story, kept))
         story.pop_back();
+    std::size_t room = panels.most;
     for (const ExportedStep& caption : captions) {
         const bool isStep = std::ranges::count(story, caption.moment.events - 1, &raft::StoryStep::event) > 0;
         room -= !isStep && room > 0 ? 1 : 0;
     }
     const Story whole = story;
     raft::shortenForPictures(story, room, kept);
-    if (story.size() <= kMostPanels || !captions.empty())
+    if (story.size() <= panels.usual || !captions.empty())
         return;
     Story usual = whole;
-    raft::shortenForPictures(usual, kMostPanels, kept);
+    raft::shortenForPictures(usual, panels.usual, kept);
     // Further panels can cost a third of a page. A seventh would stand alone in its row.
     if (story.size() == kMostPanels + 1 || raft::tellsAsMuch(usual, story, whole))
         story = std::move(usual);
@@ -265,6 +273,13 @@ bool isAboutReturningServer(const Story& story) {
            std::ranges::count(story.begin(), unseats, raft::StoryKind::leader, &raft::StoryStep::kind) <= 1;
 }
 
+/// Whether the term that a server has raised behind a cut is what the story is about.
+bool isAboutHighTerm(const Story& story) {
+    return isAboutReturningServer(story) || std::ranges::any_of(story, [](const raft::StoryStep& each) {
+               return raft::story::says(each.text, raft::story::kTermIsUseless);
+           });
+}
+
 /// The commit of a write without an answer has two asides, and an election that is cut out would cost more than one of
 /// them. If an earlier step has told the rule, it goes. Otherwise the client's box has to say that nothing is lost.
 raft::Text shortOutcomeOf(raft::Text text, const Story& proposed) {
@@ -307,22 +322,19 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
     // Otherwise the try that has failed would seem to be committed.
     if (step.text.source == raft::story::kRetryCommitted)
         parts.shortest = parts.brief;
-    // Otherwise a follower would turn into a candidate of a later term without a word.
-    if (step.kind == raft::StoryKind::noMajority) {
+    if (step.kind == raft::StoryKind::noMajority && !raft::isSideCandidacy(story, step)) {
         raft::Text failure = raft::shortFailureOf(step);
-        const auto needsHighTerm = [](const raft::StoryStep& each) {
-            return raft::story::says(each.text, raft::story::kTermIsUseless);
-        };
-        if (raft::story::says(step.text, raft::story::kRaisesTerm) &&
-            (raft::unseatsLeader(story, step) || std::ranges::any_of(story, needsHighTerm)))
+        if (raft::story::says(step.text, raft::story::kRaisesTerm) && isAboutHighTerm(story)) {
             raft::addSentences(failure, raft::story::kRaisesTerm);
-        parts.shortest = words.say(failure);
+            parts.shortest = words.say(failure);
+        }
+        parts.brief = words.say(failure);
     }
     // It says how far the term of the returning server has risen.
     if (step.text.source == raft::story::kHeals && isAboutReturningServer(story))
         parts.shortest = parts.brief;
     // That a command is sent is not the news then.
-    if (step.kind == raft::StoryKind::stuck && raft::story::tellsSending(step.text))
+    if (raft::story::tellsSending(step.text) && (step.kind == raft::StoryKind::stuck || parts.shortest.empty()))
         parts.shortest = parts.brief;
     // A first election or commit only sets the scene, and the title can say how it has ended.
     if ((&step == &story.front() && step.kind == raft::StoryKind::leader) ||
@@ -364,7 +376,7 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
         proposed.erase(proposed.begin());
     Story unaided = proposed;
     if (use == StepsFor::figure)
-        shortenForFigure(unaided, kept, {}, mostPanelsOf(source, branch));
+        shortenForFigure(unaided, kept, {}, panelCountsOf(source, branch));
     // Other words for a step must not take another step's panel away.
     const auto rewords = [&story](const ExportedStep& caption) {
         return std::ranges::count(story, caption.moment.events - 1, &raft::StoryStep::event) > 0;
@@ -375,7 +387,7 @@ void addStory(ExportSource& source, raft::BranchId branch, Story story, StepsFor
         for (const ExportedStep& caption : steps)
             kept.insert(caption.moment.events - 1);
         if (use == StepsFor::figure)
-            shortenForFigure(proposed, kept, steps, mostPanelsOf(source, branch));
+            shortenForFigure(proposed, kept, steps, panelCountsOf(source, branch));
     }
     if (use == StepsFor::figure)
         replaceUntickedOutcome(proposed, story, source, branch);

@@ -27,8 +27,9 @@ std::string shortestWordsOf(raft::Text text, const raft::StoryStep& step, const 
                             const raft::BranchHistory& history) {
     // A step can be several actions, so the comparison is with the step before it.
     const raft::EventIndex before = &step == story.data() ? step.event : std::prev(&step)->event + 1;
-    return pictureWords().say(raft::withShortestReason(std::move(text), step, history.stateAfter(before),
-                                                       history.stateAfter(step.event + 1)));
+    text =
+        raft::withShortestReason(std::move(text), step, history.stateAfter(before), history.stateAfter(step.event + 1));
+    return pictureWords().say(raft::tersely(std::move(text), step));
 }
 
 namespace {
@@ -258,6 +259,7 @@ private:
                                           story_, source_.timeline().history(branch_));
             listed.parts = {.rank = 1,
                             .isRoutine = true,
+                            .stepDown = listed.text.starts_with(listed.parts.stepDown) ? listed.parts.stepDown : "",
                             .shortest = listed.parts.isRemark ? "" : listed.text,
                             .keeping = listed.parts.keeping,
                             .isRemark = listed.parts.isRemark};

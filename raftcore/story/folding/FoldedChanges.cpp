@@ -6,6 +6,7 @@
 #include "raftcore/story/folding/StepTexts.h"
 
 #include <algorithm>
+#include <array>
 
 namespace raft::story {
 namespace {
@@ -13,8 +14,27 @@ namespace {
 using Kind = StoryKind;
 
 constexpr const char* kWritesGoOn = QT_TRANSLATE_NOOP("text", "Writes go on during the change.");
-constexpr const char* kLearnerHasCaughtUp = QT_TRANSLATE_NOOP("text", "%1 has caught up as a learner.");
-constexpr const char* kLearnersHaveCaughtUp = QT_TRANSLATE_NOOP("text", "%1 have caught up as learners.");
+constexpr const char* kLearnerCatchesUp = QT_TRANSLATE_NOOP("text", "The learner %1 catches up.");
+constexpr const char* kLearnersCatchUp = QT_TRANSLATE_NOOP("text", "The learners %1 catch up.");
+constexpr const char* kJointAfterCatchUp =
+    QT_TRANSLATE_NOOP("text", "%1 has caught up, so a joint configuration begins.");
+
+/// Their arguments are those of `kChangeCommitted`.
+constexpr const char* kVoterAfterJoint = QT_TRANSLATE_NOOP("text", "After a joint configuration, %2 is a voter.");
+constexpr const char* kLearnerBecomesVoter =
+    QT_TRANSLATE_NOOP("text", "Once %2 has caught up, a joint configuration makes it a voter.");
+constexpr const char* kGoneAfterJoint =
+    QT_TRANSLATE_NOOP("text", "After a joint configuration, %3 is no longer a voter.");
+constexpr const char* kReplacedAfterJoint =
+    QT_TRANSLATE_NOOP("text", "After a joint configuration, %2 has replaced %3.");
+constexpr const char* kVotersAfterJoint = QT_TRANSLATE_NOOP("text", "After a joint configuration, %1 are the voters.");
+
+Text votersAfterJoint(Text commit) {
+    const bool adds = !commit.arguments[1].empty();
+    const bool removes = !commit.arguments[2].empty();
+    return {adds ? (removes ? kReplacedAfterJoint : kVoterAfterJoint) : (removes ? kGoneAfterJoint : kVotersAfterJoint),
+            std::move(commit.arguments)};
+}
 
 /// The sentence of a step that says who joins as a learner; empty if it has none.
 Text learnersIn(const StoryStep& step) {
@@ -70,31 +90,20 @@ StoryStep changeAsOne(StepRun run) {
     StoryStep all{commit.event, commit.time, Kind::action, firstSentenceOf(run.front().text), run.front().servers};
     if (const auto arrival = arrivalOfLearners(run)) {
         const Text learners = learnersIn(*arrival);
-        all.text = {learners.source == kFirstLearner ? kLearnerHasCaughtUp : kLearnersHaveCaughtUp, learners.arguments};
+        all.text = {learners.source == kFirstLearner ? kLearnerCatchesUp : kLearnersCatchUp, learners.arguments};
     }
-    const auto saysRule = [](const StoryStep& each) { return says(each.text, kNeedsBothMajorities); };
-    if (std::ranges::any_of(run, saysRule))
-        addSentences(all.text, kChangeNeedsBoth);
-    addSentences(all.text, {kVotersAfterJoint, commit.text.arguments});
+    // A majority that grows has two sentences of its own, and should not come last of five.
+    if (const Text end = votersAfterJoint(commit.text);
+        all.text.source == kLearnerCatchesUp && end.source == kVoterAfterJoint)
+        all.text = {kLearnerBecomesVoter, end.arguments};
+    else
+        addSentences(all.text, end);
     // The request has just said who is to leave.
     for (const Text& aside : commit.text.next) {
         if (aside.source != kIsRemoved && aside.source != kAreRemoved && aside.source != kHasReplaced)
             addSentences(all.text, aside);
     }
     return all;
-}
-
-/// A change that keeps its phases shows the rule of the two majorities at work, so no other needs to say it.
-void tellRuleOnce(Steps& steps) {
-    bool isTold = std::ranges::any_of(steps, [](const StoryStep& each) { return each.text.source == kBeginsJoint; });
-    const bool hasOthers = std::ranges::count_if(steps, tellsWholeChange) > 1;
-    for (StoryStep& step : steps) {
-        // With several changes, a crowded first one does without. At a later one, the rule would seem to be new.
-        constexpr std::size_t kMostAsides = 3;
-        if (says(step.text, kChangeNeedsBoth) &&
-            (std::exchange(isTold, true) || (step.text.next.size() > kMostAsides && hasOthers)))
-            std::erase(step.text.next, Text(kChangeNeedsBoth));
-    }
 }
 
 } // namespace
@@ -119,14 +128,21 @@ Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned) {
         result.push_back(change.empty() ? steps[i] : changeAsOne(change));
         i += std::max<std::size_t>(1, change.size());
     }
-    tellRuleOnce(result);
     return result;
 }
 
-bool tellsWholeChange(const StoryStep& step) { return says(step.text, kVotersAfterJoint); }
+bool tellsVotersAfterJoint(const Text& sentence) {
+    static constexpr std::array kAll{kVoterAfterJoint, kGoneAfterJoint, kReplacedAfterJoint, kVotersAfterJoint};
+    return std::ranges::contains(kAll, sentence.source);
+}
+
+bool tellsWholeChange(const StoryStep& step) {
+    return followsItsRequest(step) || std::ranges::any_of(step.text.next, tellsVotersAfterJoint);
+}
 
 bool followsItsRequest(const StoryStep& step) {
-    return step.text.source == kLearnerHasCaughtUp || step.text.source == kLearnersHaveCaughtUp;
+    return step.text.source == kLearnerBecomesVoter || step.text.source == kLearnerCatchesUp ||
+           step.text.source == kLearnersCatchUp;
 }
 
 /// The sentence that says who comes or goes, in the place of one that lists all voters.
@@ -143,17 +159,28 @@ static Text differenceOf(Text commit, bool stepsDown) {
     return commit;
 }
 
-Text withDifferenceOfVoters(const Text& text) {
+bool raisesMajority(const Text& sentence) {
+    return sentence.source == kMajorityIsNow && std::stoull(sentence.arguments[0]) > std::stoull(sentence.arguments[2]);
+}
+
+Text changeForVideo(const Text& text) {
     std::vector<Text> sentences = text.next;
     sentences.insert(sentences.begin(), firstSentenceOf(text));
     Text result;
     bool isNamed = false;
     for (Text& each : sentences) {
-        if (each.source == kChangeCommitted || each.source == kVotersAfterJoint) {
+        if (each.source == kChangeCommitted) {
             isNamed = !each.arguments[1].empty() || !each.arguments[2].empty();
             each = differenceOf(each, says(text, kIsNoVoter));
-        } else if (each.source == kMajorityIsNow) {
+        } else if (each.source == kMajorityIsNow && !raisesMajority(each)) {
             each.source = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2.");
+        } else if (each.source == kLearnerCatchesUp) {
+            each.source = kJointAfterCatchUp;
+        } else if (each.source == kLearnersCatchUp) {
+            each.source = QT_TRANSLATE_NOOP("text", "%1 have caught up, so a joint configuration begins.");
+        } else if (each.source == kLearnerBecomesVoter) {
+            addSentences(result, {kJointAfterCatchUp, {each.arguments[1]}});
+            each.source = QT_TRANSLATE_NOOP("text", "%2 is now a voter.");
         }
         if (!isNamed || (each.source != kHasReplaced && each.source != kIsRemoved))
             addSentences(result, std::move(each));

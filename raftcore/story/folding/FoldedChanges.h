@@ -8,22 +8,21 @@
 
 namespace raft::story {
 
-inline constexpr const char* kChangeNeedsBoth =
-    QT_TRANSLATE_NOOP("text", "The change needs an old and a new majority.");
-inline constexpr const char* kVotersAfterJoint =
-    QT_TRANSLATE_NOOP("text", "After a joint configuration, the change is committed: %1 are the voters.");
-
 /// One click starts up to five steps, which would push the author's other actions out of a figure or a video. So a
 /// joint change that nothing disturbs becomes one step, unless the story is about it. If it adds learners, its request
 /// stays a step of its own.
 Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned);
-/// Whether this is such a step. Its moment is that of the commit, and its first sentence holds from the joint phase on.
+/// Whether this is such a step. Its moment is that of the commit.
 bool tellsWholeChange(const StoryStep& step);
 /// Whether it is such a step, and the step before it has told the request.
 bool followsItsRequest(const StoryStep& step);
-/// Where a text tells the commit of a change, this one names only the voter who comes or goes. A list of all takes long
-/// to read, and leaves the comparing to the reader.
-Text withDifferenceOfVoters(const Text& text);
+/// Whether this is the sentence of such a step that says who votes in the end.
+bool tellsVotersAfterJoint(const Text& sentence);
+/// Whether a sentence says that a majority now takes more votes.
+bool raisesMajority(const Text& sentence);
+/// The commit of a change in the words of a video. They name only the voter who comes or goes, since a list of all
+/// takes long to read. The first sentence of a whole change then holds from its joint phase on.
+Text changeForVideo(const Text& text);
 /// Lets the first write that is committed during a change say so.
 void tellWritesDuringChange(Steps& steps);
 /// The end of a joint phase is a detail, unless somebody acts or is elected during the change. Then it matters

@@ -583,12 +583,18 @@ Text whatHasLasted(const std::vector<StoryStep>& steps, const Cluster& end) {
             return says(each.text, kIsRetry) || says(each.text, kAvoidsStaleRead);
         }))
         return {};
-    const auto commit = std::find_if(steps.begin(), steps.end(), isOf(Kind::committed));
+    // A commit shares its step with the loss of the command whose place it takes.
+    const auto commit = std::ranges::find_if(steps, [](const StoryStep& each) {
+        return each.kind == Kind::committed || (each.kind == Kind::lost && tellsSendingAndCommit(each));
+    });
     // Nobody doubts that after a handover.
     const auto handovers =
         std::count_if(commit, steps.end(), [](const StoryStep& each) { return each.text.source == kTransfers; });
+    // Beside a command that is lost, the other one needs its name.
     if (std::count_if(commit, steps.end(), isOf(Kind::leader)) > handovers)
-        return QT_TRANSLATE_NOOP("text", "Nothing that was committed is lost.");
+        return commit->kind == Kind::lost && commit->text.source != kSomeCommitted
+                   ? Text(QT_TRANSLATE_NOOP("text", "The committed %2 has survived."), commit->text.arguments)
+                   : QT_TRANSLATE_NOOP("text", "Nothing that was committed is lost.");
     const auto fault =
         std::find_if(steps.begin(), steps.end(), [](const StoryStep& each) { return says(each.text, kKeepsMajority); });
     if (std::count_if(steps.begin(), steps.end(), isOf(Kind::leader)) > 1)

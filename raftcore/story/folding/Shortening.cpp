@@ -150,6 +150,8 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
         if (awaitsOutcome && (lastOutcome || step.kind != Kind::leader) && step.isOutcome() &&
             step.kind != Kind::configuration && !leadsToCommit(steps, all.size()) && step.text.source != kEndsJoint)
             own = std::max(own, kAnswersAction);
+        if (isSideCandidacy(steps, step))
+            own = importanceOf(Kind::election);
         // What becomes of a command that was stuck matters as much as its loss would.
         if (step.kind == Kind::stuck)
             stuck = step.commands;

@@ -3,8 +3,10 @@
 
 #include "raftcore/story/ActionSteps.h"
 #include "raftcore/story/Clients.h"
+#include "raftcore/story/Commands.h"
 #include "raftcore/story/CommitReasons.h"
 #include "raftcore/story/Elections.h"
+#include "raftcore/story/Followers.h"
 #include "raftcore/story/Members.h"
 #include "raftcore/story/Names.h"
 #include "raftcore/story/Retries.h"
@@ -49,6 +51,15 @@ bool unseatsLeader(const std::vector<StoryStep>& story, const StoryStep& step) {
     });
     return next != story.end() && tellsWhoDeposes(next->text) &&
            next->text.arguments.back() == step.text.arguments.front();
+}
+
+bool isSideCandidacy(const std::vector<StoryStep>& story, const StoryStep& step) {
+    const auto comesLater = [&](auto... kinds) {
+        return std::ranges::any_of(
+            story, [&](const StoryStep& each) { return each.event > step.event && ((each.kind == kinds) || ...); });
+    };
+    return step.text.source == kCannotWin && comesLater(Kind::committed) &&
+           !comesLater(Kind::leader, Kind::stepsDown, Kind::noWinner);
 }
 
 bool leavesNoTrace(const StoryStep& step) {
@@ -107,12 +118,12 @@ Text briefTextOf(const StoryStep& step) {
     // That several can crash at once, that a half is enough, or that a working leader can be unseated, is rather the
     // point than an aside.
     const bool keepsMajority = isMajorityThePoint(text) || tellsSeveralStops(text) || says(text, kNoLongerHears);
-    std::erase_if(text.next,
-                  [keepsMajority, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
-                      return ((tellsMajorityKept(each) || each.source == kCanStillElect) && !keepsMajority) ||
-                             (isLong && (each.source == kNotHeld || each.source == kReachesOnly ||
-                                         each.source == kHearsOnly || each.source == kLacks));
-                  });
+    std::erase_if(
+        text.next, [keepsMajority, isLong = text.next.size() > 1 && !isRefusedForItsLog(step)](const Text& each) {
+            return ((tellsMajorityKept(each) || each.source == kCanStillElect) && !keepsMajority) ||
+                   (isLong && (each.source == kNotHeld || each.source == kReachesOnly ||
+                               each.source == kGetsTooFewVotes || each.source == kHearsOnly || each.source == kLacks));
+        });
     if (text.source == kBeginsJoint)
         text.source = kBeginsJointInShort;
     // Without its count, "cannot win" would have no reason.
@@ -171,18 +182,14 @@ StoryStep forVideo(StoryStep step) {
         step.text.next.insert(step.text.next.begin(), commitOf(step));
         step.text.source = sendingIn(step);
     } else if (step.text.source == kChangeCommitted || tellsWholeChange(step)) {
-        step.text = withDifferenceOfVoters(step.text);
+        step.text = changeForVideo(step.text);
     }
     return step;
 }
 
 Text sendingOf(const StoryStep& step) {
-    if (tellsWholeChange(step)) {
-        Text text = firstSentenceOf(step.text);
-        if (says(step.text, kChangeNeedsBoth))
-            addSentences(text, kChangeNeedsBoth);
-        return text;
-    }
+    if (tellsWholeChange(step))
+        return firstSentenceOf(changeForVideo(step.text));
     if (step.kind == Kind::read && !step.text.next.empty() && step.text.next.front().source == kReadThroughLog)
         return {kAsksThroughLog, step.text.arguments};
     const bool isCopied = !step.text.next.empty() && step.text.next.front().source == kCopiesOnlyTo;
@@ -239,16 +246,13 @@ static Text shortRefusalOf(const StoryStep& step) {
 static Text shortChangeOf(const StoryStep& step) {
     Text text = step.text;
     // Later steps count on another number of votes. A leader that has removed itself steps down with the commit.
-    const auto isLarger = [](const Text& each) {
-        return each.source == kMajorityIsNow && std::stoull(each.arguments[0]) > std::stoull(each.arguments[2]);
-    };
-    static constexpr std::array kKept{kChangeNeedsBoth, kVotersAfterJoint, kIsNoVoter, kAbsentCopyCounts};
-    std::erase_if(text.next, [needsMore = std::ranges::any_of(text.next, isLarger)](const Text& each) {
-        return each.source == kMajorityIsNow    ? each.arguments[0] == each.arguments[2]
-               : each.source == kStoppedIsVoter ? !needsMore
-                                                : !std::ranges::contains(kKept, each.source);
+    std::erase_if(text.next, [needsMore = std::ranges::any_of(text.next, raisesMajority)](const Text& each) {
+        return each.source == kMajorityIsNow ? each.arguments[0] == each.arguments[2]
+               : each.source == kStoppedIsVoter
+                   ? !needsMore
+                   : !tellsVotersAfterJoint(each) && each.source != kIsNoVoter && each.source != kAbsentCopyCounts;
     });
-    return withDifferenceOfVoters(text);
+    return changeForVideo(text);
 }
 
 /// The joint entry can take a command along that has waited.
@@ -264,7 +268,7 @@ static Text shortEndOfJointOf(const StoryStep& step) {
         if (each.source == kIsCommitted || each.source == kMajorityIsNow)
             addSentences(text, each);
     }
-    return withDifferenceOfVoters(text);
+    return changeForVideo(text);
 }
 
 static Text shortVictoryOf(const StoryStep& step) {
@@ -391,11 +395,13 @@ Text shortestTextOf(const StoryStep& step) {
 
 /// What is said in run after run, and what the picture shows anyway.
 static bool isCommonAside(const Text& aside) {
-    static constexpr std::array kCommon{kCannotCommit,  kHasMissed,          kHasMissedElection,   kNobodyLeads,
-                                        kOnlyAppends,   kCopiesOnlyTo,       kCopiesSeveralOnlyTo, kLacks,
-                                        kNotHeld,       kReachesOnly,        kRaisesTerm,          kStillOpen,
-                                        kCanStillElect, kSameLogs,           kAsksForVotes,        kNeedsBothMajorities,
-                                        kHasDeleted,    kOnlyAppendsSeveral, kWasRefused,          kRefusedAlike};
+    static constexpr std::array kCommon{kCannotCommit,        kHasMissed,    kHasMissedElection,
+                                        kNobodyLeads,         kOnlyAppends,  kCopiesOnlyTo,
+                                        kCopiesSeveralOnlyTo, kLacks,        kNotHeld,
+                                        kReachesOnly,         kRaisesTerm,   kStillOpen,
+                                        kCanStillElect,       kSameLogs,     kAsksForVotes,
+                                        kNeedsBothMajorities, kHasDeleted,   kOnlyAppendsSeveral,
+                                        kWasRefused,          kRefusedAlike, kGetsTooFewVotes};
     return tellsMajorityKept(aside) || tellsMajorityBack(aside) || namesOldLeaders(aside) || tellsWhatIsKept(aside) ||
            std::any_of(kCommon.begin(), kCommon.end(), [&aside](const char* each) { return aside.source == each; });
 }
@@ -431,6 +437,31 @@ Text withShortestReason(Text text, const StoryStep& step, const Cluster& before,
         addSentences(text, {old->source == kStillActsAsLeader ? QT_TRANSLATE_NOOP("text", "%1 still acts as leader.")
                                                               : QT_TRANSLATE_NOOP("text", "%1 still act as leaders."),
                             old->arguments});
+    return text;
+}
+
+Text tersely(Text text, const StoryStep& step) {
+    // Both sentences of a pair have the same arguments.
+    static constexpr auto kTerse = std::to_array<std::pair<const char*, const char*>>({
+        {kCutsOff, QT_TRANSLATE_NOOP("text", "A partition cuts off %1.")},
+        {kRejectsOldLeader, QT_TRANSLATE_NOOP("text", "The higher term of %3 deposes %1.")},
+        {kTakesSnapshot, QT_TRANSLATE_NOOP("text", "%1 takes a snapshot, and shortens its log.")},
+        {kSendsSnapshot, QT_TRANSLATE_NOOP("text", "%1 has to send %2 its snapshot.")},
+        {kTransferTimesOut, QT_TRANSLATE_NOOP("text", "%2 is too late, so %1 gives up the transfer.")},
+    });
+    // A stepping down that only begins the text has been shown earlier, in its own words.
+    if (const auto found = std::ranges::find(kTerse, text.source, [](const auto& each) { return each.first; });
+        found != kTerse.end() && stepDownOf(step).empty())
+        text.source = found->second;
+    // So has the sending of a command.
+    if (text.source == kOneCommitted || text.source == kSomeCommitted) {
+        const Text commit = commitOf(step);
+        std::tie(text.source, text.arguments) = std::tie(commit.source, commit.arguments);
+    }
+    for (Text& each : text.next) {
+        if (each.source == kLosesItsPlace)
+            each.source = QT_TRANSLATE_NOOP("text", "So %1 is lost.");
+    }
     return text;
 }
 
@@ -494,7 +525,8 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     const bool isNotLeader = says(step.text, kRedirects) || says(step.text, kRefusesWithoutLeader);
     if (isRefusal && isNotLeader && !isAlone && tellsSending(step.text))
         return {QT_TRANSLATE_NOOP("text", "%1 does not lead, and refuses %2."), step.text.arguments};
-    if (isRefusal || step.text.source == kChangeCommitted || (isAlone && tellsSeveralStops(step.text)))
+    if (isRefusal || step.text.source == kChangeCommitted || tellsWholeChange(step) ||
+        (isAlone && tellsSeveralStops(step.text)))
         return briefTextOf(step);
     // How long it has taken can be the reason for the write.
     if (isAlone && tellsSendingAndCommit(step))
@@ -509,6 +541,9 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     if (step.text.source == kHasCaughtUp && next.kind == Kind::committed && !step.commands.empty() &&
         std::ranges::contains(next.commands, step.commands.back()))
         return {kCatchesUpInShort, step.text.arguments};
+    // The next sentence names the two majorities.
+    if (step.text.source == kBeginsJoint && next.text.source == kEndsJoint)
+        return {kBeginsJointInShort, step.text.arguments};
     // Nothing else says what that entry is. Between an action and its commit, that would bury both.
     if (says(step.text, kNeedsBothMajorities) && next.text.source != kEndsJoint &&
         (next.text.source != kChangeCommitted || (isAlone && !step.isAction())))

@@ -20,6 +20,10 @@ bool isVictory(const Text& text);
 /// Whether this step of a story is about a candidate without a majority, whose term later makes a leader step down.
 bool unseatsLeader(const std::vector<StoryStep>& story, const StoryStep& step);
 
+/// Whether this step of a story is about such a candidate, whose term never reaches the others while they go on
+/// writing.
+bool isSideCandidacy(const std::vector<StoryStep>& story, const StoryStep& step);
+
 /// Whether the later pictures look the same without this step, so that a video can pass over it.
 bool leavesNoTrace(const StoryStep& step);
 
@@ -58,6 +62,8 @@ Text shortFailureOf(const StoryStep& step);
 /// Adds to such words that an action costs the majority or brings it back, or that an old leader still acts. They stand
 /// at the step's own moment, which is `after`.
 Text withShortestReason(Text text, const StoryStep& step, const Cluster& before, const Cluster& after);
+/// Such words as they stand in a video that is short of time. Each word saved leaves time to show messages.
+Text tersely(Text text, const StoryStep& step);
 /// What is said of a step that has no picture of its own, and begins the text of `next`. If further steps come
 /// between, what it says about the cluster may no longer hold.
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone);

@@ -48,18 +48,17 @@ protected:
 TEST_F(ChangeScenes, AChangeThatOnlyPreparesTheSceneShowsItsLearnerAndItsEnd) {
     actGrowthAndCrashes();
     EXPECT_EQ(history().stateAfter(stepWith("add S4").moment.events).server(4).persistent.log.lastIndex(), 0U);
-    const ExportedStep end = stepWith("After a joint");
-    EXPECT_EQ(end.text, "S4 has caught up as a learner. The change needs an old and a new majority. After a joint "
-                        "configuration, the change is committed: S1, S2, S3 and S4 are the voters. "
+    const ExportedStep end = stepWith("a joint configuration");
+    EXPECT_EQ(end.text, "Once S4 has caught up, a joint configuration makes it a voter. "
                         "A majority is now 3 of 4, not 2 of 3.");
     EXPECT_EQ(history().stateAfter(end.moment.events).committed().lastIndex(), 4U);
     EXPECT_FALSE(has(texts(), "begins a joint configuration")) << raft::listOf(texts(), "\n");
 }
 
-TEST_F(ChangeScenes, TheActionsAfterAChangeGetTheirOwnPanels) {
+TEST_F(ChangeScenes, EachFaultAfterAChangeBeginsAPanel) {
     actGrowthAndCrashes();
     const Texts panels = texts(StepsFor::figure);
-    for (const char* words : {"An operator asks to add S4.", "S1 goes down.", "A client sends x=2", "S2 goes down."})
+    for (const char* words : {"An operator asks to add S4.", "S1 goes down.", "S2 goes down.", "A client sends x=3"})
         EXPECT_TRUE(std::ranges::any_of(panels, [words](const std::string& each) { return each.starts_with(words); }))
             << raft::listOf(panels, "\n");
 }
@@ -67,14 +66,13 @@ TEST_F(ChangeScenes, TheActionsAfterAChangeGetTheirOwnPanels) {
 TEST_F(ChangeScenes, DuringTheJointPhaseAVideoSaysThatTheLearnerHasCaughtUp) {
     actGrowthAndCrashes();
     const auto isJoint = [](const raft::Cluster& cluster) { return !cluster.server(3).configuration.outgoing.empty(); };
-    EXPECT_EQ(textsWhile(isJoint),
-              std::set<std::string>{"S4 has caught up as a learner. The change needs an old and a new majority."});
+    EXPECT_EQ(textsWhile(isJoint), std::set<std::string>{"S4 has caught up, so a joint configuration begins."});
 }
 
 TEST_F(ChangeScenes, ARunAboutChangesTellsThePhasesOfTheFirst) {
     act(write(300, "x=1") + ", " + add(400, 4) + ", " + add(800, 5), 220, 3, kJoint);
     EXPECT_TRUE(has(texts(), "(old voters: S1, S2 and S3; new voters: S1, S2, S3 and S4)"));
-    EXPECT_TRUE(stepWith("S5 has caught up").text.contains("After a joint configuration"))
+    EXPECT_TRUE(stepWith("S5 has caught up").text.contains("a joint configuration makes"))
         << raft::listOf(texts(), "\n");
 }
 

@@ -85,7 +85,7 @@ TEST_F(ElectionScenes, TheCommitOfALearnerIsNotCountedAsAJointOne) {
     }
     EXPECT_EQ(counted, std::set<raft::Index>{2});
     EXPECT_TRUE(has(texts(), "A majority is now 3 of 4, not 2 of 3. The stopped S1 is still a voter."));
-    EXPECT_TRUE(has(textsOfGif(), "A majority is now 3 of 4."));
+    EXPECT_TRUE(has(textsOfGif(), "A majority is now 3 of 4,"));
 }
 
 TEST_F(ElectionScenes, AJointConfigurationCountsBothMajoritiesAfterARestart) {
@@ -294,7 +294,8 @@ TEST_F(ElectionScenes, ATransferThatTakesEffectLateIsToldAsTheCause) {
         143, 3);
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
         EXPECT_TRUE(has(told, "Only now does S1 get the request to take over")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "S1 has not taken over within 150 ms, so S3 gives up")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, ", so S3 gives up the transfer")) << raft::listOf(told, "\n");
+        EXPECT_FALSE(has(told, "steps down. S3 hears")) << raft::listOf(told, "\n");
     }
     EXPECT_EQ(texts().back().find("leads term"), std::string::npos) << "a summary must not take an action's slide";
 }

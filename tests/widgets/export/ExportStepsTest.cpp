@@ -160,7 +160,7 @@ TEST_F(StepsOfExports, AShorterVideoKeepsTheCausesOfWhatItTells) {
 
         EXPECT_LT(told.size(), steps().size());
         EXPECT_TRUE(has(told, "caught up"));
-        EXPECT_TRUE(has(told, "network splits"));
+        EXPECT_TRUE(has(told, "cuts off S1 and S2"));
         EXPECT_TRUE(has(told, "network heals"));
         EXPECT_TRUE(!has(told, "x=2 is lost") || has(told, "sends x=2"));
     }

@@ -675,8 +675,8 @@ TEST_F(StepsOfExports, AFigureOfTwoChangesOfMembersShowsBoth) {
             {"at": 200, "do": "changeConfiguration", "voters": [1, 2, 3, 4, 5], "learners": [], "method": "joint"},
             {"at": 900, "do": "removeServer", "server": 3}], "ends": {"main": 400}})")
              .value());
-    for (const char* words : {"add S5", "as a learner", "S3 begins a joint", "S1, S2, S3, S4 and S5 are the voters",
-                              "remove S3", "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
+    for (const char* words : {"add S5", "Once S5 has caught up", "makes it a voter", "S3 begins a joint", "remove S3",
+                              "S1, S2, S4 and S5 are the voters", "steps down", "wins term 2"})
         EXPECT_TRUE(has(texts(StepsFor::figure), words)) << words;
 }
 

@@ -73,7 +73,7 @@ TEST_F(LongerScenes, AShortVideoKeepsEveryCommandOfItsAuthor) {
 TEST_F(LongerScenes, TheRoutineOfJointConsensusGivesWayToOtherActions) {
     actServerThatRejoins();
     EXPECT_FALSE(has(texts(), "appends the new")) << raft::listOf(texts(), "\n");
-    EXPECT_TRUE(has(texts(), "S1 has caught up as a learner. After a joint configuration"));
+    EXPECT_TRUE(has(texts(), "Once S1 has caught up, a joint configuration"));
 }
 
 TEST_F(LongerScenes, ElectionsAreNotCountedIfEarlierOnesHaveFailedUncounted) {
@@ -182,7 +182,7 @@ TEST_F(LongerScenes, AShortVideoShowsTheRepairAndKeepsAFewWordsOfReasons) {
             return each.message->term == 3 && !raft::story::commandsIn(*each.message).empty();
         });
     };
-    EXPECT_TRUE(textsWhile(isRepair).contains("S4 finds out what S2 and S3 lack, and sends it."));
+    EXPECT_TRUE(textsWhile(isRepair).contains("S4 brings S2 and S3 up to date."));
 }
 
 TEST_F(LongerScenes, AHandoverBeforeAPartitionIsOnlyHowTheSceneBegins) {
@@ -316,7 +316,7 @@ TEST_F(LongerScenes, ACandidateThatCountsTheOldVotersIsSaidToHaveMissedTheChange
            {"at": 310, "do": "changeConfiguration", "voters": [1, 2, 3], "method": "joint"},
            {"at": 400, "do": "stop", "server": 4})",
         230, 4, R"({"jointConsensus": true})");
-    EXPECT_TRUE(has(texts(), "only 1 of 4 servers. It has missed the change of members."));
+    EXPECT_TRUE(has(texts(), "at most 1 of 4 votes. It has missed the change of members."));
     EXPECT_EQ(source_->title(), "Raft, step by step: a partition and a change of members")
         << "the shutdown of S4 is no fault";
 }

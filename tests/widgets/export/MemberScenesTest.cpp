@@ -92,7 +92,7 @@ TEST_F(MemberScenes, ALoneVoterIsAMajorityAndItsNewServerALearner) {
         116, 1);
     for (const Texts& told : {texts(), texts(StepsFor::figure), textsOfGif()}) {
         EXPECT_TRUE(has(told, "only voter, and so a majority by itself")) << raft::listOf(told, "\n");
-        EXPECT_TRUE(has(told, "S2 has caught up as a learner")) << raft::listOf(told, "\n");
+        EXPECT_TRUE(has(told, "S2 first gets the log as a learner")) << raft::listOf(told, "\n");
         EXPECT_FALSE(has(told, "repairs"));
     }
 }

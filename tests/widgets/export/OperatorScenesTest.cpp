@@ -116,8 +116,7 @@ TEST_F(OperatorScenes, ARejectionIsToldWhileItIsUnderWay) {
                    return each.message->kind() == raft::MessageKind::appendEntriesReply && each.message->term == 3;
                });
     };
-    EXPECT_EQ(textsWhile(isUnderWay),
-              std::set<std::string>{"S5 has the higher term 3, and rejects a message from S3."});
+    EXPECT_EQ(textsWhile(isUnderWay), std::set<std::string>{"The higher term of S5 deposes S3."});
 }
 
 TEST_F(OperatorScenes, AClientsBoxTakesNoCommandOutOfAFigure) {

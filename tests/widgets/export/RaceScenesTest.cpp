@@ -164,7 +164,7 @@ TEST_F(RaceScenes, ACaptionWithTheRequestDoesNotRepeatWhoLeaves) {
 }
 
 TEST_F(RaceScenes, APausedOldLeaderDoesNotHideTheFallOfTheNew) {
-    settings_.length = 40;
+    settings_.length = 31;
     settings_.videoContent = VideoContent::story;
     actCutBesidePausedLeader();
     EXPECT_TRUE(has(textsOfGif(), "A higher term has deposed S2.")) << raft::listOf(textsOfGif(), "\n");
@@ -176,7 +176,7 @@ TEST_F(RaceScenes, AFaultThatStopsAllCommitsIsTheLastStep) {
 }
 
 TEST_F(RaceScenes, AWriteWithoutAPictureNamesItsClient) {
-    actCutBesidePausedLeader();
+    actCutLinkAndRestart();
     EXPECT_TRUE(has(texts(StepsFor::figure), "A client's x=1 is committed."))
         << raft::listOf(texts(StepsFor::figure), "\n");
 }
@@ -321,7 +321,7 @@ TEST_F(RaceScenes, AFigureWithoutItsOutcomeEndsOnHowThingsStand) {
 TEST_F(RaceScenes, WordsForAnAddedVoterWaitForTheCommit) {
     actAdditionAndCut();
     raft::Scenario captioned = run_;
-    captioned.bookmarks = {{"main", stepWith("caught up as a learner").moment.events, "S4 votes now."}};
+    captioned.bookmarks = {{"main", stepWith("Once S4 has caught up").moment.events, "S4 votes now."}};
     open(raft::withStory(captioned, {true}));
     EXPECT_TRUE(has(textsOfGif(), "S4 votes now."));
     EXPECT_FALSE(textsWhile([](const raft::Cluster& then) {

@@ -241,10 +241,9 @@ TEST_F(RuleScenes, WordsAboutAPassingStateDoNotStayAboveTheNextText) {
             write(465, "y=8"),
         145, 5);
     const scene::VideoScript video = gif();
-    EXPECT_TRUE(has(textsOfGif(), "S2 finds out what S1, S4 and S5 lack, and sends it."))
-        << raft::listOf(textsOfGif(), "\n");
+    EXPECT_TRUE(has(textsOfGif(), "S2 brings S1, S4 and S5 up to date.")) << raft::listOf(textsOfGif(), "\n");
     for (const scene::SheetText& text : video.texts)
-        EXPECT_FALSE(has({text.before}, "what they lack")) << text.whole();
+        EXPECT_FALSE(has({text.before}, "up to date")) << text.whole();
 }
 
 } // namespace raftarium

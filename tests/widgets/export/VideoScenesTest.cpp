@@ -92,13 +92,12 @@ TEST_F(VideoScenes, TwoChangesAndAnElectionLeaveTimeForTheJointPhase) {
         EXPECT_TRUE(has(told, words)) << raft::listOf(told, "\n");
 }
 
-TEST_F(VideoScenes, AnElectionWithoutTimeForWordsStillPlays) {
+TEST_F(VideoScenes, AnElectionInAFullVideoPlaysUnderFewWords) {
     actLateHealing();
     const auto asksForTerm4 = [](const raft::Cluster& cluster) {
         return cluster.server(2).role == raft::Role::candidate && cluster.server(2).persistent.currentTerm == 4;
     };
-    EXPECT_EQ(textsWhile(asksForTerm4),
-              std::set<std::string>{"So the leader keeps changing. S2 wins term 4. S3 still acts as leader."});
+    EXPECT_EQ(textsWhile(asksForTerm4), std::set<std::string>{"S2 asks for votes."});
     EXPECT_EQ(leadersThatSeemToTimeOut(), Texts());
 }
 

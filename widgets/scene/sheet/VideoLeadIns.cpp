@@ -94,9 +94,7 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
     // Without the repair, a heartbeat would seem to bring or replace entries. These words hold from its first refusal
     // to its last entry.
-    const std::string brief = words.say(
-        raft::story::counted(refusing.size(), QT_TRANSLATE_NOOP("text", "%2 finds out what %1 lacks, and sends it."),
-                             QT_TRANSLATE_NOOP("text", "%2 finds out what %1 lack, and sends it."), text.arguments));
+    const std::string brief = words.say({QT_TRANSLATE_NOOP("text", "%2 brings %1 up to date."), text.arguments});
     // A step that speaks of refusals has to show them. One that sends a snapshot does not speak of them.
     const raft::Event end = cursor.event(timeline.branch(), last);
     if (end.reason(raft::Reason::chunkSent))
@@ -144,6 +142,9 @@ static std::map<raft::Term, Round> roundsIn(const raft::BranchHistory& history, 
     return rounds;
 }
 
+constexpr const char* kAsksWithoutTimeout = QT_TRANSLATE_NOOP("text", "%1 asks for votes.");
+constexpr const char* kAsksAfterTimeout = QT_TRANSLATE_NOOP("text", "%1 times out, and asks for votes.");
+
 /// The term is given for a round that follows a failed one, and 0 otherwise.
 static raft::Text textOfRound(const raft::BranchHistory& history, const Round& round, raft::Term term) {
     const raft::EventRecord first = history.record(round.first);
@@ -157,9 +158,9 @@ static raft::Text textOfRound(const raft::BranchHistory& history, const Round& r
     const bool isEarly = history.actionAt(round.first) &&
                          history.stateAfter(round.first).timing().electionTimers == raft::TimerMode::automatic;
     return raft::story::counted(round.candidates.size(),
-                                first.kind == raft::EventKind::deliver ? QT_TRANSLATE_NOOP("text", "%1 asks for votes.")
+                                first.kind == raft::EventKind::deliver ? kAsksWithoutTimeout
                                 : isEarly ? QT_TRANSLATE_NOOP("text", "%1 times out early, and asks for votes.")
-                                          : QT_TRANSLATE_NOOP("text", "%1 times out, and asks for votes."),
+                                          : kAsksAfterTimeout,
                                 QT_TRANSLATE_NOOP("text", "%1 compete for votes."), words);
 }
 
@@ -219,7 +220,12 @@ static LeadIns textsOfRounds(const raft::BranchHistory& history, const std::map<
     const auto isEarlier = [](const auto& a, const auto& b) { return a.second.first < b.second.first; };
     const Round& first = std::min_element(rounds.begin(), rounds.end(), isEarlier)->second;
     const auto& [term, last] = *rounds.rbegin();
-    LeadIns texts{{first.first + 1, words.say(textOfRound(history, first, 0))}};
+    const raft::Text opening = textOfRound(history, first, 0);
+    LeadIns texts{
+        {.events = first.first + 1,
+         .text = words.say(opening),
+         .terse = words.say(opening.source == kAsksAfterTimeout ? raft::Text(kAsksWithoutTimeout, opening.arguments)
+                                                                : opening)}};
     if (const auto timeout = preVoteBefore(history, first.first, from); timeout && first.candidates.size() == 1)
         texts = {{*timeout + 1,
                   words.say({QT_TRANSLATE_NOOP("text", "%1 times out. After a pre-vote, it asks for votes."),
@@ -228,7 +234,8 @@ static LeadIns textsOfRounds(const raft::BranchHistory& history, const std::map<
         &last != &first && later != texts.front().text) {
         texts.front().isAside = !deposes;
         const raft::Text failures = textOfFailedAttempts(history, first.first, last.first);
-        texts.push_back({last.first + 1, raft::sideBySide(words.say(failures), later)});
+        texts.push_back(
+            {.events = last.first + 1, .text = raft::sideBySide(words.say(failures), later), .terse = later});
     }
     return texts;
 }
@@ -247,7 +254,7 @@ static void addRejection(const ScriptStep& step, const raft::EventRecord& stepDo
                     then.nameOf(sender->id())}});
     const std::string& proposed = step.isReworded ? step.parts.original : step.text.main;
     if (proposed.starts_with(text) && (texts.empty() || texts.back().events <= stepDown.cause))
-        texts.push_back({stepDown.cause + 1, std::move(text)});
+        texts.push_back({.events = stepDown.cause + 1, .text = std::move(text), .terse = step.parts.shortest});
 }
 
 /// A leader that loses its crown before the first words of a step would seem to time out while it leads.
@@ -334,8 +341,11 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
         texts.push_back({*command + 1, step.parts.sending});
     } else if (!rounds.empty()) {
         texts = textsOfRounds(history, rounds, from, deposes, words);
-        texts.front().text = raft::sideBySide(words.say(textOfFailedAttempts(history, from, texts.front().events - 1)),
-                                              texts.front().text);
+        LeadIn& first = texts.front();
+        if (const raft::Text failures = textOfFailedAttempts(history, from, first.events - 1); !failures.empty()) {
+            first.text = raft::sideBySide(words.say(failures), first.text);
+            first.terse.clear();
+        }
     } else {
         addRepair(timeline, from, last, words, texts);
     }
@@ -347,7 +357,10 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
         stepDown && *stepDown >= from && !step.parts.stepDown.empty() && (outcome.marks & raft::mark::kStepDown) == 0) {
         // What follows it is told by the rest of the step.
         std::erase_if(texts, [&](const LeadIn& each) { return each.events > *stepDown; });
-        texts.push_back({*stepDown + 1, step.parts.stepDown});
+        const raft::Text terse(raft::story::kStepsDown, {before.nameOf(history.record(*stepDown).server)});
+        texts.push_back({.events = *stepDown + 1,
+                         .text = step.parts.stepDown,
+                         .terse = step.parts.shortest.starts_with(step.parts.stepDown) ? "" : words.say(terse)});
     }
     return texts;
 }

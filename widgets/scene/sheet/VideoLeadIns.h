@@ -17,6 +17,8 @@ struct LeadIn {
     bool isLasting = false;
     /// What is left of an aside if time is short; may be empty.
     std::string brief{};
+    /// Its words on the way to a step that has only its shortest text, if they differ.
+    std::string terse{};
 };
 /// In the order of their moments.
 using LeadIns = std::vector<LeadIn>;

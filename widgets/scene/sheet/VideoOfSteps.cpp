@@ -29,8 +29,6 @@ constexpr double kCrawlingMessages = kSlowMessages / 3;
 /// hurry up to the second limit.
 constexpr double kBriefMove = 2.2;
 constexpr double kHastyMove = 1.4;
-/// The cuts of this round and later ones take away more than details and routine.
-constexpr int kFirstDeepRound = 3;
 /// Slow messages leave time to read on, so this share of their time counts as reading time.
 constexpr double kUsualOverlap = 0.5;
 /// The last text stays for what follows from it, but not for these.
@@ -81,25 +79,44 @@ std::vector<Cut> cutsOf(const ScriptStep& step) {
     return {Cut::aside, Cut::details, Cut::explanation, Cut::way, Cut::step};
 }
 
-/// In which round a cut is made. Whatever explains the outcome stays until the routine has only its fewest words.
-int roundOf(Cut cut, const ScriptStep& step) {
-    const StepParts& parts = step.parts;
+/// What a video that is too long gives up, in this order. Whatever explains the outcome stays until the routine has
+/// only its fewest words, and words go before messages do.
+enum class Saving : std::uint8_t {
+    details,
+    routineStep,
+    routineExplanation,
+    explanation,
+    rareExplanation,
+    fruitlessAttempt,
+    wayOfCommand,
+    stepWithoutTrace,
+    otherWay,
+    stepOnWayToOutcome,
+    usualStep,
+    action,
+};
+
+Saving savingOf(Cut cut, const StepParts& parts) {
     switch (cut) {
     case Cut::aside:
     case Cut::details:
-        return 0;
+        return Saving::details;
     case Cut::explanation:
-        return parts.hasRareAside ? 4 : parts.isRoutine ? 2 : 3;
-    case Cut::wordsOnWay:
+        return parts.hasRareAside ? Saving::rareExplanation
+               : parts.isRoutine  ? Saving::routineExplanation
+                                  : Saving::explanation;
     case Cut::way:
         // A command's way to its commit looks the same each time, unless there is more to say of that commit.
-        return parts.sending.empty() || parts.hasRareAside ? 6 : 4;
+        return parts.sending.empty() || parts.hasRareAside ? Saving::otherWay : Saving::wayOfCommand;
     case Cut::step:
         break;
     }
+    const bool isOnWay = parts.keeping == raft::Keeping::briefly;
     if (parts.shortest.empty())
-        return parts.isRoutine ? 1 : 5;
-    return 7 + static_cast<int>(parts.keeping);
+        return parts.isRoutine ? Saving::routineStep : isOnWay ? Saving::fruitlessAttempt : Saving::stepWithoutTrace;
+    return isOnWay                                   ? Saving::stepOnWayToOutcome
+           : parts.keeping == raft::Keeping::usually ? Saving::usualStep
+                                                     : Saving::action;
 }
 
 /// A video looks hung if nothing changes for the whole of a long text. So such a text is not all there at once.
@@ -269,7 +286,11 @@ private:
     }
 
     /// Makes the beats of a step, as far as it is not cut.
-    void addBeats(ScriptStep step, const LeadIns& leadIns) {
+    void addBeats(ScriptStep step, LeadIns leadIns) {
+        for (LeadIn& each : leadIns) {
+            if (step.has(Cut::explanation) && !each.terse.empty())
+                each.text = each.terse;
+        }
         std::string& text = step.text.main;
         if (step.has(Cut::explanation) || step.has(Cut::details))
             text = step.has(Cut::explanation) ? step.parts.shortest
@@ -279,10 +300,8 @@ private:
         // down is a part of the text that the author has replaced.
         std::string before;
         std::string listed;
-        bool isShown = step.has(Cut::wordsOnWay) && !leadIns.empty();
-        if (isShown)
-            beats_.push_back({leadIns.front().events, step.text});
-        for (const LeadIn& each : step.has(Cut::way) || step.has(Cut::wordsOnWay) ? LeadIns() : leadIns) {
+        bool isShown = false;
+        for (const LeadIn& each : step.has(Cut::way) ? LeadIns() : leadIns) {
             const std::string earlier = step.isReworded ? "" : before;
             if (!each.brief.empty() && step.has(Cut::aside) && !beats_.empty()) {
                 // These words are about a state that passes, so they do not stay above the step's own.
@@ -427,41 +446,28 @@ private:
         setMoves(beats_, plan_, kSlowMessages, most);
         setStills(1);
     }
-    /// Whether the video is short enough to do without a cut of this round.
-    bool fits(int round) {
+    /// Whether the video is short enough to do without such a saving.
+    bool fits(Saving saving) {
         arrange();
-        hurry(round < kFirstDeepRound ? kBriefMove : kHastyMove);
-        return lengthOf(beats_, plan_) <= (round == 0 ? aimedLength() : plan_.longest);
+        hurry(saving < Saving::explanation ? kBriefMove : kHastyMove);
+        return lengthOf(beats_, plan_) <= (saving == Saving::details ? aimedLength() : plan_.longest);
     }
     /// A scene with many actions may take longer than usual for its steps, but not for asides or slow messages.
     [[nodiscard]] double aimedLength() const {
         return std::min(std::max(ScriptPlan().longest, plan_.shortest), plan_.longest);
     }
 
-    /// An election without time for words on its way can still play, under the text of its victory. A jump would turn a
-    /// follower into a leader. A command does not play so, since nothing may be called committed before it is.
-    void playWayIfItFits(ScriptStep& step) {
-        if (!step.has(Cut::way) || step.events == 0 ||
-            (history_.record(step.events - 1).marks & raft::mark::kLeader) == 0)
-            return;
-        const std::set<Cut> before = step.cuts;
-        step.cuts.erase(Cut::way);
-        step.cuts.insert(Cut::wordsOnWay);
-        if (!fits(kFirstDeepRound))
-            step.cuts = before;
-    }
-
     /// Cuts until the video is short enough. Then it takes back the cuts for which there is time after all.
     void fit() {
         struct Possible {
-            std::pair<int, std::size_t> order;
+            std::pair<Saving, std::size_t> order;
             ScriptStep* step;
             Cut cut;
         };
         std::vector<Possible> all;
         for (ScriptStep& step : steps_) {
             for (const Cut cut : step.parts.rank == 0 ? std::vector<Cut>() : cutsOf(step))
-                all.push_back({{roundOf(cut, step), step.parts.rank}, &step, cut});
+                all.push_back({{savingOf(cut, step.parts), step.parts.rank}, &step, cut});
         }
         std::stable_sort(all.begin(), all.end(),
                          [](const Possible& a, const Possible& b) { return a.order < b.order; });
@@ -477,13 +483,8 @@ private:
             step->cuts.erase(cut);
             if (!fits(order.first))
                 step->cuts.insert(cut);
-            if (cut == Cut::way)
-                playWayIfItFits(*step);
             hasGap = hasGap || step->has(Cut::step);
         }
-        // Once the author has ticked something, the steps come with their cuts.
-        for (ScriptStep& step : steps_)
-            playWayIfItFits(step);
     }
 
     /// Other words for one step must not change what is said of the others. So the cuts are those for the program's

@@ -45,7 +45,6 @@ enum class Cut : std::uint8_t {
     aside,       ///< a repair on the way to it
     details,     ///< it has its brief text
     explanation, ///< it has its shortest text
-    wordsOnWay,  ///< what leads to it plays under its own text
     way,         ///< what leads to it does not play
     step,
 };
