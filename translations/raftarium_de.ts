@@ -33084,5 +33084,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%2 is too late, so %1 gives up the transfer.</source>
         <translation>%2 kommt zu spät, also gibt %1 die Übergabe auf.</translation>
     </message>
+    <message>
+        <source>Now each commit needs the slow disk of %1.</source>
+        <translation>Jetzt braucht jeder Commit die langsame Platte von %1.</translation>
+    </message>
 </context>
 </TS>

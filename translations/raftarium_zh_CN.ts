@@ -33052,5 +33052,9 @@ Click to go to the event that wrote it.</source>
         <source>%2 is too late, so %1 gives up the transfer.</source>
         <translation>%2 没能及时接任，所以 %1 放弃转移。</translation>
     </message>
+    <message>
+        <source>Now each commit needs the slow disk of %1.</source>
+        <translation>现在每次提交都需要 %1 的慢磁盘。</translation>
+    </message>
 </context>
 </TS>

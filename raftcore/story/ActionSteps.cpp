@@ -394,11 +394,11 @@ private:
                  host && host->server.state().persistent.log.lastIndex() < telling_.state().persistent.log.lastIndex())
             addSentences(text, {kCatchesUpFirst, {nameOf(target)}});
         if (const Host* host = cluster_.findHost(target); host && host->stopped)
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "But %1 is down."), {nameOf(target)}});
+            addSentences(text, {kTargetIsDown, {nameOf(target)}});
         else if (host && host->paused)
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "But %1 is paused."), {nameOf(target)}});
+            addSentences(text, {kTargetIsPaused, {nameOf(target)}});
         else if (host && cluster_.network().isCut(telling_.host->id(), target))
-            addSentences(text, {QT_TRANSLATE_NOOP("text", "But %1 cannot reach %2."), text.arguments});
+            addSentences(text, {kTargetIsCutOff, text.arguments});
         return say(std::move(text), {telling_.host->id(), target});
     }
 

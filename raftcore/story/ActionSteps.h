@@ -27,6 +27,10 @@ inline constexpr const char* kTooFewBeforeChange =
     QT_TRANSLATE_NOOP("text", "Without the change of members, %1 of %2 would be too few.");
 inline constexpr const char* kTimerBeginsAgain =
     QT_TRANSLATE_NOOP("text", "Its election timer begins again, and nobody leads.");
+/// Why a transfer of the leadership will fail.
+inline constexpr const char* kTargetIsDown = QT_TRANSLATE_NOOP("text", "But %1 is down.");
+inline constexpr const char* kTargetIsPaused = QT_TRANSLATE_NOOP("text", "But %1 is paused.");
+inline constexpr const char* kTargetIsCutOff = QT_TRANSLATE_NOOP("text", "But %1 cannot reach %2.");
 
 /// Tells the event's action, without what it leads to. Nothing for what a guest reports.
 void tellAction(const Telling& telling);

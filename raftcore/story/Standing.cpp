@@ -222,6 +222,20 @@ Text gainOfShrinkingText(const Cluster& cluster, ServerId leader) {
     return {kTooFewBeforeChange, {number(reached.intersection(voters).size()), number(first.voters.size())}};
 }
 
+/// Empty unless one follower within reach has a slow disk, and those without one are too few.
+static Text neededSlowDiskText(const Cluster& cluster, ServerId leader) {
+    const ServerSet reached = reachOf(cluster, leader, MessageKind::appendEntries);
+    const Configuration& members = cluster.server(leader).configuration;
+    ServerSet slow;
+    for (const Host& host : cluster.hosts()) {
+        if (host.diskState == DiskState::slow && reached.contains(host.id()) && members.isVoter(host.id()))
+            slow.insert(host.id());
+    }
+    if (slow.size() != 1 || slow.contains(leader) || members.isMajority(reached.without(slow)))
+        return {};
+    return {kNeedsSlowDisk, {serverNames(slow, cluster)}};
+}
+
 Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
     const ServerId leader = cluster.leader();
     if (now == Prospect::leaderLacksMajority) {
@@ -257,6 +271,7 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
                countOfVoters(members.voters, cluster)});
     if (before == Prospect::leaderHasMajority)
         addSentences(text, gainOfShrinkingText(cluster, leader));
+    addSentences(text, neededSlowDiskText(cluster, leader));
     return text;
 }
 

@@ -14,6 +14,7 @@ inline constexpr const char* kQueueOutlastsCut =
 inline constexpr const char* kWasQueued = QT_TRANSLATE_NOOP("text", "The news was in its queue, from before the cut.");
 
 inline constexpr const char* kRunsWithFullDisk = QT_TRANSLATE_NOOP("text", "%1 runs, but its disk is full.");
+inline constexpr const char* kNeedsSlowDisk = QT_TRANSLATE_NOOP("text", "Now each commit needs the slow disk of %1.");
 inline constexpr const char* kOtherSideIsShort =
     QT_TRANSLATE_NOOP("text", "Without %1, the other side has no majority either.");
 inline constexpr const char* kGetsTooFewVotes = QT_TRANSLATE_NOOP("text", "%1 can get at most %2 of %3 votes.");

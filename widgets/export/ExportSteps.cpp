@@ -59,8 +59,8 @@ raft::EventIndex turningPointOf(const Story& story, const raft::Timeline& timeli
     else if (std::none_of(first, story.end(), std::mem_fn(&raft::StoryStep::isOutcome)))
         return first->event;
     for (auto step = first; step != story.end(); ++step) {
-        const bool isRoutine =
-            step->kind == Kind::committed || step->kind == Kind::caughtUp || step->kind == Kind::detail;
+        const bool isRoutine = step->kind == Kind::committed || step->kind == Kind::caughtUp ||
+                               step->kind == Kind::detail || raft::isSideCandidacy(story, *step);
         // Of pictures that show equally much, the first is taken. What is stuck surprises more than an election.
         if (step->isOutcome() && step->kind == Kind::stuck)
             moments.insert(moments.begin(), step->event + 1);
@@ -119,14 +119,20 @@ struct PanelCounts {
 };
 
 /// A scene of more than five actions can get two more, if its logs leave room for them on a page. Configurations need
-/// wide cells and high rows, and so do long commands beside values. With four servers, six of such panels fill a page,
-/// and with five they do not fit.
+/// wide cells and high rows, and so do long commands beside values. With many servers, six of such panels fill a page,
+/// or do not fit at all.
 PanelCounts panelCountsOf(ExportSource& source, raft::BranchId branch) {
-    const raft::Cluster end = source.timeline().history(branch).stateAfter(exportedPartOf(source, branch).second);
-    const auto hasLongChange = [](const raft::Host& host) { return host.server.state().configurationIndex > 3; };
-    const bool hasLongValues = source.isAboutValues() && widthOfLogs(end) > 2 * kMostPanels;
-    if (end.hosts().size() >= 4 && (hasLongValues || std::ranges::any_of(end.hosts(), hasLongChange)))
-        return {kMostPanels - 2, end.hosts().size() == 4 ? kMostPanels : kMostPanels - 2};
+    constexpr std::size_t kWidePanels = 4;
+    const raft::EventIndex to = exportedPartOf(source, branch).second;
+    const raft::Cluster end = source.timeline().history(branch).stateAfter(to);
+    const bool hasLongChange = std::ranges::any_of(
+        end.hosts(), [](const raft::Host& host) { return host.server.state().configurationIndex > 3; });
+    // In short entries. A stale read needs few panels, so it need not fill the page.
+    const raft::Index widestLog = raft::brokenIn(source.timeline(), branch, to).empty() ? 12 : 4;
+    if (end.hosts().size() >= 5 && (hasLongChange || (source.isAboutValues() && widthOfLogs(end) > widestLog)))
+        return {kWidePanels, kWidePanels};
+    if (end.hosts().size() == 4 && hasLongChange)
+        return {.usual = kWidePanels};
     const bool isShort = widthOfLogs(end) <= (end.hosts().size() > 3 ? 2U : source.isAboutValues() ? 3U : 4U);
     return {.most = kMostPanels + (sizeOfScene(source, branch) > 1 && isShort ? 2 : 0)};
 }

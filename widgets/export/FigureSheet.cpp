@@ -358,13 +358,14 @@ static raft::ClientFacts clientNews(ExportSource& source, const scene::Sheet& pa
                std::ranges::none_of(before.requests, isIt) &&
                !text.contains(pictureWords().say({"%1", {raft::story::commandNames({{0, {0, request.command}}})}}));
     });
-    // The picture can have a box for a read or a refusal. It does not say that an answer is out of date.
+    // The picture can have a box for a read or a refusal. It does not say that an answer is out of date, or how long it
+    // has taken.
     const bool hasBox =
         std::ranges::contains(textsOn(panel), scene::RequestBox::kId, [](const auto& each) { return each.first; });
     if (const raft::Request* boxed = scene::requestToShow(source.maker().frame());
         hasBox && boxed && boxed->status != raft::RequestStatus::waiting)
-        std::erase_if(news.requests, [boxed](const raft::SeenRequest& each) {
-            return each.request.id == boxed->id && !each.isOutOfDate;
+        std::erase_if(news.requests, [&](const raft::SeenRequest& each) {
+            return each.request.id == boxed->id && !each.isOutOfDate && !waitsIn(before, each.request);
         });
     // An outage gets one note, with its length.
     if (now.outage && !now.outage->isOver)

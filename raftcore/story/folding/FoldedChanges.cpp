@@ -116,8 +116,11 @@ Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned) {
         if (steps[i].kind == Kind::action && steps[i].text.source != kIsShutDown)
             (beginsChange(StepRun(steps).subspan(i)) ? changes : otherActions).push_back(i);
     }
-    // The story is about its first change, if that is its last action or if it has only changes.
-    if (!changes.empty() && (otherActions.empty() || (changes.size() == 1 && otherActions.back() < changes.front())))
+    // The story is about its first change if it has only changes, or if few other actions lead up to it. After more,
+    // the change only clears up.
+    constexpr std::size_t kMostBefore = 2;
+    if (!changes.empty() && (otherActions.empty() || (changes.size() == 1 && otherActions.size() <= kMostBefore &&
+                                                      otherActions.back() < changes.front())))
         changes.erase(changes.begin());
     Steps result;
     for (std::size_t i = 0; i < steps.size();) {

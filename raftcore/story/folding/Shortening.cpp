@@ -137,6 +137,7 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
     bool awaitsOutcome = false;
     bool hasLostLeader = false;
     bool hasFault = false;
+    bool hasViolation = false;
     std::vector<IndexedEntry> stuck;
     for (const StoryStep& step : steps) {
         // After a crash or a cut, an election is no beginning, even if the first one has been left out.
@@ -150,7 +151,10 @@ static std::vector<int> importancesOf(const Steps& steps, const std::set<EventIn
         if (awaitsOutcome && (lastOutcome || step.kind != Kind::leader) && step.isOutcome() &&
             step.kind != Kind::configuration && !leadsToCommit(steps, all.size()) && step.text.source != kEndsJoint)
             own = std::max(own, kAnswersAction);
-        if (isSideCandidacy(steps, step))
+        // Once a guarantee is broken, an election is only the way back to normal.
+        hasViolation = hasViolation || step.kind == Kind::violation;
+        if (isSideCandidacy(steps, step) ||
+            (hasViolation && (step.kind == Kind::leader || step.kind == Kind::stepsDown)))
             own = importanceOf(Kind::election);
         // What becomes of a command that was stuck matters as much as its loss would.
         if (step.kind == Kind::stuck)
@@ -300,10 +304,14 @@ static bool showsLeaderFirst(const Steps& steps, std::size_t position) {
            tellsStop(steps[1].text) && steps[1].servers.front() == steps[0].servers.front();
 }
 
-/// Beside the picture of a whole network, a commit would not show that it was made in spite of a fault.
-static bool commitsBeforeHealing(const Steps& steps, std::size_t position) {
-    return steps[position].kind == Kind::committed && position + 1 < steps.size() &&
-           steps[position + 1].text.source == kHeals;
+/// Whether the next picture would contradict a commit. A whole network does not show that it was made in spite of a
+/// fault, and after any other action, the servers that it has needed are no longer the same.
+static bool clashesWithNextPicture(const Steps& steps, std::size_t position) {
+    const StoryStep& step = steps[position];
+    if (step.kind != Kind::committed || position + 1 == steps.size())
+        return false;
+    const StoryStep& next = steps[position + 1];
+    return next.text.source == kHeals || (!step.text.next.empty() && next.kind == Kind::action);
 }
 
 /// Whether a leader sends its snapshot to the server that has just come back.
@@ -350,7 +358,8 @@ static std::size_t longestTextOf(const Steps& shown, const Steps& all) {
 /// healing, or neither text names any other.
 static bool canSparePicture(const Steps& shown, const std::vector<Steps>& named, std::size_t i) {
     return (shown[i].isAction() && shown[i].text.next.empty()) ||
-           (named[i].empty() && named[i + 1].empty() && !shortestTextOf(shown[i]).empty());
+           (named[i].empty() && named[i + 1].empty() && !shortestTextOf(shown[i]).empty() &&
+            !clashesWithNextPicture(shown, i));
 }
 
 /// Gives one step's picture to a step that crowds another text. Empty if no exchange shortens the longest text.
@@ -405,7 +414,7 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
         std::size_t next = orderOfLeavingOut(steps, kept).front();
         const bool isRoutine = importancesOf(steps, kept)[next] <= importanceOf(Kind::action) &&
                                taken[next] + taken[next + 1] < kMostJoined && !showsLeaderFirst(steps, next) &&
-                               !commitsBeforeHealing(steps, next);
+                               !clashesWithNextPicture(steps, next);
         std::optional<int> least;
         for (std::size_t i = 0; i + 1 < steps.size() && !isRoutine; ++i) {
             const StoryStep& after = steps[i + 1];
@@ -435,11 +444,14 @@ void shortenForPictures(std::vector<StoryStep>& steps, std::size_t most, const s
 
 bool tellsAsMuch(const std::vector<StoryStep>& fewer, const std::vector<StoryStep>& more,
                  const std::vector<StoryStep>& all) {
-    const auto isTold = [&fewer](const StoryStep& each) {
-        return canBeNamed(each) || std::ranges::contains(fewer, each.event, &StoryStep::event);
-    };
-    return std::ranges::all_of(more, isTold) &&
-           longestTextOf(fewer, all) <= std::max(kCrowded - 1, longestTextOf(more, all));
+    const std::vector<int> importances = importancesOf(more, {});
+    for (std::size_t i = 0; i < more.size(); ++i) {
+        const bool needsPicture =
+            canBeNamed(more[i]) ? importances[i] >= importanceOf(Kind::lost) : !isSideCandidacy(all, more[i]);
+        if (needsPicture && !std::ranges::contains(fewer, more[i].event, &StoryStep::event))
+            return false;
+    }
+    return longestTextOf(fewer, all) <= std::max(kCrowded - 1, longestTextOf(more, all));
 }
 
 } // namespace raft

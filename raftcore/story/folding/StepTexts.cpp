@@ -54,12 +54,18 @@ bool unseatsLeader(const std::vector<StoryStep>& story, const StoryStep& step) {
 }
 
 bool isSideCandidacy(const std::vector<StoryStep>& story, const StoryStep& step) {
-    const auto comesLater = [&](auto... kinds) {
-        return std::ranges::any_of(
-            story, [&](const StoryStep& each) { return each.event > step.event && ((each.kind == kinds) || ...); });
+    const auto later = std::ranges::upper_bound(story, step.event, {}, &StoryStep::event);
+    const auto meetsOthers = [&step](const StoryStep& each) {
+        return (each.kind == Kind::leader || each.kind == Kind::stepsDown || each.kind == Kind::noWinner ||
+                each.kind == Kind::caughtUp) &&
+               std::ranges::find_first_of(each.servers, step.servers) != each.servers.end();
     };
-    return step.text.source == kCannotWin && comesLater(Kind::committed) &&
-           !comesLater(Kind::leader, Kind::stepsDown, Kind::noWinner);
+    const auto comesLater = [&](Kind kind) {
+        return std::ranges::contains(later, story.end(), kind, &StoryStep::kind);
+    };
+    return step.text.source == kCannotWin &&
+           (comesLater(Kind::violation) ||
+            (comesLater(Kind::committed) && std::none_of(later, story.end(), meetsOthers)));
 }
 
 bool leavesNoTrace(const StoryStep& step) {
@@ -300,16 +306,16 @@ static bool needsItsAsides(const StoryStep& step) {
 static Text shortActionOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
+    static constexpr std::array kKept{
+        kTooFewBeforeChange, kOthersCanElectNow, kBackInTime,       kBackTooLate,        kIsStillCutOff,
+        kQueueOutlastsCut,   kFirstLearner,      kFirstLearners,    kBeginsJointInShort, kHasNoAnswer,
+        kHeldUnknown,        kCatchesUpFirst,    kKeepsHigherTerm,  kOneRejoins,         kSeveralRejoin,
+        kIsOnlyLearner,      kAreOnlyLearners,   kIsLearnerUnaware, kChangeIsOpen,       kVoteComesTooLate,
+        kVotesComeTooLate,   kTargetIsDown,      kTargetIsPaused,   kTargetIsCutOff,     kNeedsSlowDisk};
     for (const Text& each : step.text.next) {
-        if (tellsUncounted(each) || (isMajorityThePoint(step.text) && tellsMajorityKept(each)) ||
-            each.source == kTooFewBeforeChange || each.source == kOthersCanElectNow || each.source == kBackInTime ||
-            each.source == kBackTooLate || each.source == kIsStillCutOff || each.source == kQueueOutlastsCut ||
-            (each.source == kBelievesItLeads && says(step.text, kQueueOutlastsCut)) || each.source == kFirstLearner ||
-            each.source == kFirstLearners || each.source == kBeginsJointInShort || each.source == kHasNoAnswer ||
-            each.source == kHeldUnknown || each.source == kCatchesUpFirst || each.source == kKeepsHigherTerm ||
-            each.source == kOneRejoins || each.source == kSeveralRejoin || each.source == kIsOnlyLearner ||
-            each.source == kAreOnlyLearners || each.source == kIsLearnerUnaware || each.source == kChangeIsOpen ||
-            each.source == kVoteComesTooLate || each.source == kVotesComeTooLate)
+        if (std::ranges::contains(kKept, each.source) || tellsUncounted(each) ||
+            (isMajorityThePoint(step.text) && tellsMajorityKept(each)) ||
+            (each.source == kBelievesItLeads && says(step.text, kQueueOutlastsCut)))
             addSentences(text, each);
         else if (each.source == kOtherSideIsShort)
             addSentences(text, {QT_TRANSLATE_NOOP("text", "Without %1, neither side has a majority."), each.arguments});

@@ -20,8 +20,8 @@ bool isVictory(const Text& text);
 /// Whether this step of a story is about a candidate without a majority, whose term later makes a leader step down.
 bool unseatsLeader(const std::vector<StoryStep>& story, const StoryStep& step);
 
-/// Whether this step of a story is about such a candidate, whose term never reaches the others while they go on
-/// writing.
+/// Whether this step is about such a candidate, in a story that is about something else: a guarantee is broken later,
+/// or the others go on writing and never meet its term.
 bool isSideCandidacy(const std::vector<StoryStep>& story, const StoryStep& step);
 
 /// Whether the later pictures look the same without this step, so that a video can pass over it.

@@ -374,7 +374,7 @@ TEST_F(CombinedScenes, APausedLeaderIsNotSaidToLeadAtAHealing) {
 
 TEST_F(CombinedScenes, TheLostRequestsOfALoneServerAreOneArrow) {
     actReadOfDeletedKey();
-    EXPECT_TRUE(has(wordsOfFigure(), "×4"));
+    EXPECT_TRUE(has(wordsOfSlides(), "×4"));
 }
 
 TEST_F(CombinedScenes, AFullFigureStillEndsOnTheLastWrite) {

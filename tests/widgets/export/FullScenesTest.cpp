@@ -46,6 +46,36 @@ protected:
                 write(896, "x=2") + R"(, {"at": 1086.291, "do": "transfer", "to": 4})",
             165, 3, kOperations);
     }
+    void actMaintenanceBesideSlowDisk() {
+        act(R"({"at": 437.074, "do": "disk", "server": 2, "state": "slow"}, )" + write(542, "x=1") +
+                R"(, {"at": 744.789, "do": "stop", "server": 1}, )" + write(913, "x=2") +
+                R"(, {"at": 1040.39, "do": "restart", "server": 1}, )" + write(1254, "x=3"),
+            158);
+    }
+    void actOutageAndReplacement() {
+        act(R"({"at": 357.168, "do": "stop", "server": 1},
+               {"at": 497.43, "do": "changeConfiguration", "voters": [1, 2, 3], "learners": [4], "method": "joint"},
+               {"at": 883.465, "do": "pause", "server": 2}, )" +
+                write(1013, "x=1") + R"(, {"at": 1344.648, "do": "resume", "server": 2},
+               {"at": 1674.682, "do": "changeConfiguration", "voters": [2, 3, 4], "method": "joint"})",
+            211, 3, kOperations);
+    }
+    /// S1 asks for votes behind the cut, while the first transfer is open.
+    void actTwoHandovers() {
+        act(R"({"at": 359.563, "do": "partition", "groups": [[1]]}, {"at": 459.402, "do": "transfer", "to": 1}, )" +
+                write(493, "x=1") +
+                R"(, {"at": 897.142, "do": "transfer", "to": 5}, {"at": 949.056, "do": "stop", "server": 3}, )" +
+                write(1096, "x=1"),
+            234, 5, kOperations);
+    }
+    /// The healing deposes the leader.
+    void actStaleReadAndHealing() {
+        const std::string read = R"("do": "read", "key": "token", "server": 1, "mode": "local"})";
+        act(write(306, "token=abc") + R"(, {"at": 486.322, "do": "partition", "groups": [[1]]}, )" +
+                write(603, "del token") + R"(, {"at": 804.032, )" + read +
+                R"(, {"at": 919.673, "do": "healAll"}, {"at": 1330.288, )" + read,
+            270, 5);
+    }
     static bool hasOpenWrite(const raft::Cluster& cluster, raft::ServerId leader) {
         return cluster.server(leader).persistent.log.lastIndex() == 1 && cluster.committed().lastIndex() == 0;
     }
@@ -111,6 +141,58 @@ TEST_F(FullScenes, AVoteAboveTheKeyOfEntriesLeavesItWhole) {
     const auto vote = std::ranges::find(words, "3 of 4 votes");
     ASSERT_NE(vote, words.end());
     EXPECT_EQ(std::count(vote, words.end(), "change of members"), 2) << "on that slide, and on the last";
+}
+
+TEST_F(FullScenes, AStopSaysThatASlowDiskIsNeededNow) {
+    actMaintenanceBesideSlowDisk();
+    expectEverywhere("Now each commit needs the slow disk of S2.");
+    EXPECT_FALSE(stepWith("S1 restarts").text.contains("slow disk"));
+}
+
+TEST_F(FullScenes, AFastWriteIsNotToldBesideALaterStop) {
+    actMaintenanceBesideSlowDisk();
+    const Texts panels = texts(StepsFor::figure);
+    EXPECT_TRUE(panels.front().ends_with("without waiting for S2.")) << raft::listOf(panels, "\n");
+}
+
+TEST_F(FullScenes, AChangeAfterAnOutageIsOneStep) {
+    actOutageAndReplacement();
+    EXPECT_EQ(texts().back(),
+              "An operator asks to replace the voter S1 with S4. After a joint configuration, S4 has replaced S1.");
+}
+
+TEST_F(FullScenes, TheEndOfAnOutageKeepsItsWidePanel) {
+    actOutageAndReplacement();
+    const Texts panels = texts(StepsFor::figure);
+    EXPECT_EQ(panels.size(), 6U);
+    EXPECT_TRUE(has(panels, "x=1 is committed. S2 and S3 are a majority.")) << raft::listOf(panels, "\n");
+}
+
+TEST_F(FullScenes, ACandidacyBehindACutIsNoPartOfAHandover) {
+    actTwoHandovers();
+    expectEverywhere("But S3 cannot reach S1.");
+    EXPECT_FALSE(has(texts(StepsFor::figure), "S1 asks for votes"));
+    EXPECT_FALSE(has(textsOfGif(), "S1 asks for votes"));
+}
+
+TEST_F(FullScenes, TheElectionAfterAStaleReadSharesOnePanel) {
+    actStaleReadAndHealing();
+    const Texts panels = texts(StepsFor::figure);
+    ASSERT_EQ(panels.size(), 4U) << raft::listOf(panels, "\n");
+    EXPECT_TRUE(panels[1].starts_with("A client reads token=abc")) << panels[1];
+    EXPECT_TRUE(panels[2].starts_with("The network heals.") && panels[2].contains(" wins term ")) << panels[2];
+}
+
+TEST_F(FullScenes, TwoSidesWithoutAMajorityHaveOneLabel) {
+    actLostWriteAndCrash();
+    EXPECT_EQ(std::ranges::count(wordsOfFigure(), "No side has a majority"), 1);
+}
+
+TEST_F(FullScenes, AFigureSaysHowLongAReadHasWaited) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(400, "x=1") + R"(, {"at": 500, "do": "stop", "server": 2},
+           {"at": 600, "do": "read", "key": "x", "server": 3, "mode": "log"}, {"at": 900, "do": "restart", "server": 1})",
+        120);
+    EXPECT_TRUE(has(wordsOfFigure(), "answer: 1, after ")) << raft::listOf(wordsOfFigure(), "|");
 }
 
 } // namespace raftarium

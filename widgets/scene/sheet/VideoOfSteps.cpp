@@ -449,10 +449,11 @@ private:
     /// Whether the video is short enough to do without such a saving.
     bool fits(Saving saving) {
         arrange();
-        hurry(saving < Saving::explanation ? kBriefMove : kHastyMove);
-        return lengthOf(beats_, plan_) <= (saving == Saving::details ? aimedLength() : plan_.longest);
+        const bool isCheap = saving < Saving::explanation;
+        hurry(isCheap ? kBriefMove : kHastyMove);
+        return lengthOf(beats_, plan_) <= (isCheap ? aimedLength() : plan_.longest);
     }
-    /// A scene with many actions may take longer than usual for its steps, but not for asides or slow messages.
+    /// A scene with many actions may take longer than usual for its steps, but not for routine or slow messages.
     [[nodiscard]] double aimedLength() const {
         return std::min(std::max(ScriptPlan().longest, plan_.shortest), plan_.longest);
     }

@@ -480,7 +480,8 @@ std::vector<std::string> wordsOfSides(const StageFacts& facts, const RowsPlaces&
     const Font font{rows.logs.texts.least, Weight::regular};
     const double roomOfSide = rows.foot.width / static_cast<double>(std::max<std::size_t>(1, facts.sides.size()));
     const bool isCrowded = facts.sides.size() > 2 && roomOfSide < 9 * font.size;
-    if (isCrowded && std::ranges::none_of(facts.sides, &SideFact::decides))
+    const bool hasRoomForNumbers = roomOfSide > 18 * font.size;
+    if ((isCrowded || (isByPlace && !hasRoomForNumbers)) && std::ranges::none_of(facts.sides, &SideFact::decides))
         return {words.say(QT_TRANSLATE_NOOP("text", "No side has a majority"))};
     std::vector<std::string> texts;
     for (std::size_t side = 0; side < facts.sides.size(); ++side) {
@@ -496,14 +497,13 @@ std::vector<std::string> wordsOfSides(const StageFacts& facts, const RowsPlaces&
                                           : elided(canvas.measure, namesOn(named, facts), font,
                                                    std::max(rows.foot.width / 4, 7 * font.size));
         // Beside the names of a majority of the servers, "no majority" alone would look false.
-        std::string brief = !isByPlace && !facts.sides[side].decides && facts.sides[side].couldDecide ? numbers : name;
+        std::string brief = !facts.sides[side].decides && facts.sides[side].couldDecide ? numbers : name;
         if (isByPlace && !idle.empty())
             //: %1 names the servers on that side that are stopped, or have no vote
             brief = words.say({QT_TRANSLATE_NOOP("text", "majority without %1"), {namesOn(idle, facts)}});
-        texts.push_back(
-            isCrowded && !facts.sides[side].decides
-                ? std::string()
-                : labelled(who, roomOfSide > 18 * font.size ? clauses({name, numbers}, words) : brief, words));
+        texts.push_back(isCrowded && !facts.sides[side].decides
+                            ? std::string()
+                            : labelled(who, hasRoomForNumbers ? clauses({name, numbers}, words) : brief, words));
     }
     return texts;
 }
