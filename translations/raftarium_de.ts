@@ -32912,10 +32912,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 erstellen Snapshots ihres Zustands und verwerfen ihre Logs bis Eintrag %2.</translation>
     </message>
     <message>
-        <source>That took %1 ms, and the write before it %2 ms.</source>
-        <translation>Das dauerte %1 ms, der Schreibzugriff davor %2 ms.</translation>
-    </message>
-    <message>
         <source>%1 has got %2, but its slow disk must store it before %1 may confirm it.</source>
         <translation>%1 hat %2 erhalten, darf das aber erst bestätigen, wenn seine langsame Platte es gespeichert hat.</translation>
     </message>
@@ -33077,16 +33073,36 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 kann höchstens %2 der %3 Stimmen bekommen.</translation>
     </message>
     <message>
-        <source>%2 brings %1 up to date.</source>
-        <translation>%2 bringt %1 auf den neuesten Stand.</translation>
-    </message>
-    <message>
         <source>%2 is too late, so %1 gives up the transfer.</source>
         <translation>%2 kommt zu spät, also gibt %1 die Übergabe auf.</translation>
     </message>
     <message>
         <source>Now each commit needs the slow disk of %1.</source>
         <translation>Jetzt braucht jeder Commit die langsame Platte von %1.</translation>
+    </message>
+    <message>
+        <source>That took %1 ms instead of %2 ms.</source>
+        <translation>Das hat %1 ms statt %2 ms gedauert.</translation>
+    </message>
+    <message>
+        <source>Now each commit needs the slow link to %1.</source>
+        <translation>Jetzt braucht jeder Commit die langsame Verbindung zu %1.</translation>
+    </message>
+    <message>
+        <source>The old leader %1 has only %2 of %3, and cannot commit.</source>
+        <translation>Der alte Leader %1 hat nur %2 der %3 und kann nicht committen.</translation>
+    </message>
+    <message>
+        <source>%2 tries earlier entries until %1 accepts.</source>
+        <translation>%2 versucht frühere Einträge, bis %1 annimmt.</translation>
+    </message>
+    <message>
+        <source>%2 tries earlier entries until %1 accept.</source>
+        <translation>%2 versucht frühere Einträge, bis %1 annehmen.</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes in vain.</source>
+        <translation>%1 bittet vergeblich um Stimmen.</translation>
     </message>
 </context>
 </TS>

@@ -32880,10 +32880,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 为各自的状态生成快照，并丢弃到条目 %2 为止的日志。</translation>
     </message>
     <message>
-        <source>That took %1 ms, and the write before it %2 ms.</source>
-        <translation>这次用了 %1 ms，上一次写入用了 %2 ms。</translation>
-    </message>
-    <message>
         <source>%1 has got %2, but its slow disk must store it before %1 may confirm it.</source>
         <translation>%1 已收到 %2，但要等它的慢速磁盘写完才能确认。</translation>
     </message>
@@ -33045,16 +33041,36 @@ Click to go to the event that wrote it.</source>
         <translation>%1 最多只能得到 %3 票中的 %2 票。</translation>
     </message>
     <message>
-        <source>%2 brings %1 up to date.</source>
-        <translation>%2 为 %1 补齐日志。</translation>
-    </message>
-    <message>
         <source>%2 is too late, so %1 gives up the transfer.</source>
         <translation>%2 没能及时接任，所以 %1 放弃转移。</translation>
     </message>
     <message>
         <source>Now each commit needs the slow disk of %1.</source>
         <translation>现在每次提交都需要 %1 的慢磁盘。</translation>
+    </message>
+    <message>
+        <source>That took %1 ms instead of %2 ms.</source>
+        <translation>这次用了 %1 ms，而不是 %2 ms。</translation>
+    </message>
+    <message>
+        <source>Now each commit needs the slow link to %1.</source>
+        <translation>现在每次提交都需要通往 %1 的慢链路。</translation>
+    </message>
+    <message>
+        <source>The old leader %1 has only %2 of %3, and cannot commit.</source>
+        <translation>旧领导者 %1 只有 %3中的 %2 个，无法提交。</translation>
+    </message>
+    <message>
+        <source>%2 tries earlier entries until %1 accepts.</source>
+        <translation>%2 尝试更早的条目，直到 %1 接受。</translation>
+    </message>
+    <message>
+        <source>%2 tries earlier entries until %1 accept.</source>
+        <translation>%2 尝试更早的条目，直到 %1 都接受。</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes in vain.</source>
+        <translation>%1 徒劳地请求投票。</translation>
     </message>
 </context>
 </TS>

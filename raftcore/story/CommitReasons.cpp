@@ -9,7 +9,7 @@ static constexpr const char* kWithoutWaiting = QT_TRANSLATE_NOOP("text", "A majo
 
 Text durationText(Time took, Time before) {
     if (before > 0 && std::max(took, before) >= 2 * std::min(took, before))
-        return {QT_TRANSLATE_NOOP("text", "That took %1 ms, and the write before it %2 ms."),
+        return {QT_TRANSLATE_NOOP("text", "That took %1 ms instead of %2 ms."),
                 {wholeMilliseconds(took), wholeMilliseconds(before)}};
     return {QT_TRANSLATE_NOOP("text", "That took %1 ms."), {wholeMilliseconds(took)}};
 }
@@ -35,13 +35,9 @@ Text roleOfSlowLinks(const Telling& telling) {
     const Cluster& cluster = telling.cluster;
     if (!telling.host || telling.sender() == 0)
         return {};
-    const auto isSlow = [&cluster](ServerId from, ServerId to) {
-        const LinkTiming* own = cluster.network().ownTiming(from, to);
-        return own && own->latency.low > cluster.timing().link.latency.high;
-    };
     ServerSet slow;
     for (const Host& host : cluster.hosts()) {
-        if (host.isActive() && (isSlow(telling.host->id(), host.id()) || isSlow(host.id(), telling.host->id())))
+        if (host.isActive() && isSlowLink(cluster, telling.host->id(), host.id()))
             slow.insert(host.id());
     }
     if (slow.empty())

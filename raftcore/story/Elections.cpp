@@ -524,7 +524,7 @@ void Elections::win(const Telling& telling, const Seen& before) {
         addSentences(text, kWinsByOpenChange);
     else if (telling.isSound && prospectOf(telling.cluster) == Prospect::leaderHasMajority &&
              telling.cluster.leader() == state.id && state.configuration.outgoing.empty())
-        addSentences(text, gainOfShrinkingText(telling.cluster, state.id));
+        addSentences(text, gainOfChangeText(telling.cluster, state.id));
     if (telling.host->clock.speed() > kTrueSpeed && !prompted_.contains(state.id))
         addSentences(text, {attempts_ == 1 && first_ == state.id
                                 ? QT_TRANSLATE_NOOP("text", "With its fast clock, %1 was the first to time out.")

@@ -209,31 +209,48 @@ static Text otherSideShortText(const Cluster& cluster, ServerId leader) {
     return {kOtherSideIsShort, {serverNames(down, cluster)}};
 }
 
-Text gainOfShrinkingText(const Cluster& cluster, ServerId leader) {
+Text gainOfChangeText(const Cluster& cluster, ServerId leader) {
     const ServerSet reached = reachOf(cluster, leader, MessageKind::appendEntries);
-    const Configuration& first = *cluster.findHost(leader)->initial;
+    // The leader may have joined later.
+    const Configuration& first = *cluster.hosts().front().initial;
     const ServerSet& voters = cluster.server(leader).configuration.voters;
     const auto isBack = [&](const Host& host) {
         return host.isActive() && first.voters.contains(host.id()) && !voters.contains(host.id());
     };
-    if (!voters.without(first.voters).empty() || first.isMajority(reached) ||
-        std::ranges::any_of(cluster.hosts(), isBack))
+    // Without the new voters, those beyond a cut might be the majority.
+    const auto isElsewhere = [&](const Host& host) {
+        return host.isActive() && first.voters.contains(host.id()) && !reached.contains(host.id()) &&
+               !voters.without(first.voters).empty();
+    };
+    const ServerSet left = reached.intersection(first.voters);
+    if (left.empty() || first.isMajority(left) || std::ranges::any_of(cluster.hosts(), isBack) ||
+        std::ranges::any_of(cluster.hosts(), isElsewhere))
         return {};
-    return {kTooFewBeforeChange, {number(reached.intersection(voters).size()), number(first.voters.size())}};
+    return {kTooFewBeforeChange, {number(left.size()), number(first.voters.size())}};
 }
 
-/// Empty unless one follower within reach has a slow disk, and those without one are too few.
-static Text neededSlowDiskText(const Cluster& cluster, ServerId leader) {
+bool isSlowLink(const Cluster& cluster, ServerId one, ServerId other) {
+    const auto isSlow = [&cluster](ServerId from, ServerId to) {
+        const LinkTiming* own = cluster.network().ownTiming(from, to);
+        return own && own->latency.low > cluster.timing().link.latency.high;
+    };
+    return isSlow(one, other) || isSlow(other, one);
+}
+
+/// Empty unless one follower within reach has a slow disk or a slow link, and the others are too few.
+static Text neededSlowServerText(const Cluster& cluster, ServerId leader) {
     const ServerSet reached = reachOf(cluster, leader, MessageKind::appendEntries);
     const Configuration& members = cluster.server(leader).configuration;
+    const auto hasSlowDisk = [&cluster](ServerId id) { return cluster.findHost(id)->diskState == DiskState::slow; };
     ServerSet slow;
     for (const Host& host : cluster.hosts()) {
-        if (host.diskState == DiskState::slow && reached.contains(host.id()) && members.isVoter(host.id()))
-            slow.insert(host.id());
+        if (const ServerId id = host.id();
+            reached.contains(id) && members.isVoter(id) && (hasSlowDisk(id) || isSlowLink(cluster, leader, id)))
+            slow.insert(id);
     }
     if (slow.size() != 1 || slow.contains(leader) || members.isMajority(reached.without(slow)))
         return {};
-    return {kNeedsSlowDisk, {serverNames(slow, cluster)}};
+    return {hasSlowDisk(*slow.begin()) ? kNeedsSlowDisk : kNeedsSlowLink, {serverNames(slow, cluster)}};
 }
 
 Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
@@ -270,8 +287,8 @@ Text prospectText(const Cluster& cluster, Prospect now, Prospect before) {
               {cluster.nameOf(leader), number(reached.intersection(members.voters).size()),
                countOfVoters(members.voters, cluster)});
     if (before == Prospect::leaderHasMajority)
-        addSentences(text, gainOfShrinkingText(cluster, leader));
-    addSentences(text, neededSlowDiskText(cluster, leader));
+        addSentences(text, gainOfChangeText(cluster, leader));
+    addSentences(text, neededSlowServerText(cluster, leader));
     return text;
 }
 

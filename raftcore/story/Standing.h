@@ -15,6 +15,7 @@ inline constexpr const char* kWasQueued = QT_TRANSLATE_NOOP("text", "The news wa
 
 inline constexpr const char* kRunsWithFullDisk = QT_TRANSLATE_NOOP("text", "%1 runs, but its disk is full.");
 inline constexpr const char* kNeedsSlowDisk = QT_TRANSLATE_NOOP("text", "Now each commit needs the slow disk of %1.");
+inline constexpr const char* kNeedsSlowLink = QT_TRANSLATE_NOOP("text", "Now each commit needs the slow link to %1.");
 inline constexpr const char* kOtherSideIsShort =
     QT_TRANSLATE_NOOP("text", "Without %1, the other side has no majority either.");
 inline constexpr const char* kGetsTooFewVotes = QT_TRANSLATE_NOOP("text", "%1 can get at most %2 of %3 votes.");
@@ -30,6 +31,9 @@ inline bool holdsEntry(const Log& log, Index index, Term term) { return log.has(
 bool leads(const Host& host);
 /// The server that `Cluster::leader` names, if that is known; otherwise 0.
 ServerId knownLeader(const Cluster& cluster);
+
+/// Whether messages between two servers take longer than any usual one, in at least one direction.
+bool isSlowLink(const Cluster& cluster, ServerId one, ServerId other);
 
 using explaining::reachesMajority;
 using explaining::reachOf;
@@ -53,8 +57,8 @@ enum class Prospect : std::uint8_t {
 Prospect prospectOf(const Cluster& cluster);
 /// A sentence for each but `unknown`. `before` is the prospect before the last action.
 Text prospectText(const Cluster& cluster, Prospect now, Prospect before);
-/// Empty unless the leader has its majority only because voters that are down have been removed.
-Text gainOfShrinkingText(const Cluster& cluster, ServerId leader);
+/// Empty unless the leader has its majority only because the members have changed: the first voters would be too few.
+Text gainOfChangeText(const Cluster& cluster, ServerId leader);
 
 /// Why a follower keeps a command that its leader does not have. Empty unless its log goes on beyond the leader's.
 Text unopposedText(const Cluster& cluster, ServerId follower);

@@ -310,6 +310,12 @@ bool electsWorkingLeader(const raft::StoryStep& step, const Story& story) {
     return step.kind == Kind::leader && next != story.end() && next->kind == Kind::committed;
 }
 
+/// A video tells the sending of a command at its own moment, so that has to be a sentence of its own.
+raft::Text shortestForVideo(raft::StoryStep step) {
+    step.text = raft::shortestTextOf(step);
+    return raft::tellsSendingAndCommit(step) ? raft::forVideo(step).text : step.text;
+}
+
 /// `step` is one of `story`.
 scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const Story& proposed, bool isRoutine,
                          const raft::BranchHistory& history) {
@@ -319,7 +325,7 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
                            .sending = words.say(raft::sendingOf(step)),
                            .stepDown = words.say(raft::stepDownOf(told)),
                            .brief = words.say(raft::briefTextOf(told)),
-                           .shortest = shortestWordsOf(raft::shortestTextOf(step), step, story, history),
+                           .shortest = shortestWordsOf(shortestForVideo(step), step, story, history),
                            .hasRareAside = raft::losesRareAside(step),
                            .keeping = electsWorkingLeader(step, story) ? raft::Keeping::longest : raft::keepingOf(step),
                            .isRemark = raft::leavesNoTrace(step)};
@@ -328,6 +334,7 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
     // Otherwise the try that has failed would seem to be committed.
     if (step.text.source == raft::story::kRetryCommitted)
         parts.shortest = parts.brief;
+    // A hopeless candidacy goes before the election that decides, unless its high term is the point.
     if (step.kind == raft::StoryKind::noMajority && !raft::isSideCandidacy(story, step)) {
         raft::Text failure = raft::shortFailureOf(step);
         if (raft::story::says(step.text, raft::story::kRaisesTerm) && isAboutHighTerm(story)) {
@@ -351,7 +358,9 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
     if (!proposed.empty() && step.event == proposed.back().event) {
         raft::Text text = raft::briefTextOf(told);
         parts.brief = wordsOf(text, step, history);
-        parts.shortest = wordsOf(shortOutcomeOf(std::move(text), proposed), step, history);
+        text = shortOutcomeOf(std::move(text), proposed);
+        // A write that goes through at once only shows that all is well again, whoever its majority is.
+        parts.shortest = raft::tellsSendingAndCommit(step) ? words.say(text) : wordsOf(text, step, history);
         parts.keeping = raft::Keeping::longest;
     }
     return parts;

@@ -20,6 +20,14 @@ ExportedStep& listingOf(const raft::StoryStep& step, raft::BranchId branch, Expo
 std::string wordsOf(raft::Text text, const raft::StoryStep& step, const raft::BranchHistory& history) {
     if (step.kind == raft::StoryKind::committed)
         raft::addSentences(text, raft::majorityOf(step, history.stateAfter(step.event + 1)));
+    // After the crash of its successor, "still leads" would make it the rightful leader again.
+    if (const auto count =
+            std::ranges::find(text.next, std::string_view(raft::story::kCannotCommit), &raft::Text::source);
+        count != text.next.end()) {
+        const raft::Cluster then = history.stateAfter(step.event + 1);
+        if (then.leader() != 0 && then.server(then.leader()).persistent.currentTerm < then.committed().lastTerm())
+            count->source = QT_TRANSLATE_NOOP("text", "The old leader %1 has only %2 of %3, and cannot commit.");
+    }
     return pictureWords().say(text);
 }
 
@@ -114,7 +122,7 @@ public:
             // An unticked picture takes its whole text with it. Only actions and new leaders wait for the next one.
             if (tick == false && listed.isProposed)
                 std::erase_if(missing_, [](const raft::StoryStep* each) {
-                    return !each->isAction() && each->kind != Kind::leader;
+                    return !isUsersAction(*each) && each->kind != Kind::leader;
                 });
             const bool isShown = tick.value_or(listed.isProposed);
             listing(step).isNamed = tick && !listed.isProposed && mustBeNamed(step, hasBegun);

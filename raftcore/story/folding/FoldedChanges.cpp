@@ -55,7 +55,17 @@ bool isRoutinePhase(const StoryStep& step) {
            step.kind == Kind::configuration && !says(text, kChangeIsStuck) && !says(text, kLeadsWithoutVote);
 }
 
-/// The steps from a request, with which these begin, to its commit. Empty if anything else comes between.
+/// People go on as soon as they read that the new voters count, which is just before the commit. True if these steps
+/// begin so, that action does no harm, and the scene goes on with others.
+bool endsBeforeHarmlessAction(StepRun steps, const IsPinned& isPinned) {
+    return steps.size() > 2 && steps[0].text.source == kEndsJoint && isRoutinePhase(steps[0]) &&
+           steps[1].kind == Kind::action && says(steps[1].text, kKeepsMajority) &&
+           steps[2].text.source == kChangeCommitted && !isPinned(steps[2].event) &&
+           std::ranges::contains(steps.subspan(3), Kind::action, &StoryStep::kind);
+}
+
+/// The steps from a request, with which these begin, to its commit, or to the end of its joint phase if a harmless
+/// action follows that. Empty if anything else comes between.
 StepRun undisturbedChange(StepRun steps, const IsPinned& isPinned) {
     bool hasLearners = !learnersIn(steps.front()).empty();
     bool isJoint = false;
@@ -65,7 +75,7 @@ StepRun undisturbedChange(StepRun steps, const IsPinned& isPinned) {
         const bool isOwnStep = steps[i - 1].event == steps[0].event && (hasLearners || !learnersIn(step).empty());
         if (isPinned(steps[i - 1].event) && !isOwnStep)
             break;
-        if (step.text.source == kChangeCommitted)
+        if (step.text.source == kChangeCommitted || endsBeforeHarmlessAction(steps.subspan(i), isPinned))
             return isJoint ? steps.first(i + 1) : StepRun();
         // Learners catch up before the joint phase. A catch-up with more to say is a repair.
         const bool isLearning = hasLearners && !isJoint && step.kind == Kind::caughtUp && !says(step.text, kHasDeleted);
@@ -85,9 +95,10 @@ std::optional<StoryStep> arrivalOfLearners(StepRun run) {
     return learnersIn(request.back()).empty() ? std::nullopt : std::optional(joined(request, Kind::command));
 }
 
-StoryStep changeAsOne(StepRun run) {
-    const StoryStep& commit = run.back();
-    StoryStep all{commit.event, commit.time, Kind::action, firstSentenceOf(run.front().text), run.front().servers};
+/// The step has the moment of the last of `run`. The commit can come after that.
+StoryStep changeAsOne(StepRun run, const StoryStep& commit) {
+    StoryStep all{run.back().event, run.back().time, Kind::action, firstSentenceOf(run.front().text),
+                  run.front().servers};
     if (const auto arrival = arrivalOfLearners(run)) {
         const Text learners = learnersIn(*arrival);
         all.text = {learners.source == kFirstLearner ? kLearnerCatchesUp : kLearnersCatchUp, learners.arguments};
@@ -98,9 +109,10 @@ StoryStep changeAsOne(StepRun run) {
         all.text = {kLearnerBecomesVoter, end.arguments};
     else
         addSentences(all.text, end);
-    // The request has just said who is to leave.
+    // The request has just said who is to leave. Who is stopped can change until a later commit.
     for (const Text& aside : commit.text.next) {
-        if (aside.source != kIsRemoved && aside.source != kAreRemoved && aside.source != kHasReplaced)
+        const bool isKnown = aside.source == kIsRemoved || aside.source == kAreRemoved || aside.source == kHasReplaced;
+        if (!isKnown && (commit.event == all.event || aside.source == kMajorityIsNow))
             addSentences(all.text, aside);
     }
     return all;
@@ -126,10 +138,20 @@ Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned) {
     for (std::size_t i = 0; i < steps.size();) {
         const StepRun change =
             std::ranges::contains(changes, i) ? undisturbedChange(StepRun(steps).subspan(i), isPinned) : StepRun();
-        if (const auto arrival = change.empty() ? std::nullopt : arrivalOfLearners(change))
+        if (change.empty()) {
+            result.push_back(steps[i++]);
+            continue;
+        }
+        if (const auto arrival = arrivalOfLearners(change))
             result.push_back(*arrival);
-        result.push_back(change.empty() ? steps[i] : changeAsOne(change));
-        i += std::max<std::size_t>(1, change.size());
+        i += change.size();
+        if (change.back().text.source == kChangeCommitted) {
+            result.push_back(changeAsOne(change, change.back()));
+        } else {
+            result.push_back(changeAsOne(change, steps[i + 1]));
+            result.push_back(steps[i]);
+            i += 2;
+        }
     }
     return result;
 }

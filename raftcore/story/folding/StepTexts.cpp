@@ -306,12 +306,13 @@ static bool needsItsAsides(const StoryStep& step) {
 static Text shortActionOf(const StoryStep& step) {
     Text text = firstSentenceOf(step.text);
     // The logs show these entries, so they need a word. So does an action that changes nothing after all.
-    static constexpr std::array kKept{
-        kTooFewBeforeChange, kOthersCanElectNow, kBackInTime,       kBackTooLate,        kIsStillCutOff,
-        kQueueOutlastsCut,   kFirstLearner,      kFirstLearners,    kBeginsJointInShort, kHasNoAnswer,
-        kHeldUnknown,        kCatchesUpFirst,    kKeepsHigherTerm,  kOneRejoins,         kSeveralRejoin,
-        kIsOnlyLearner,      kAreOnlyLearners,   kIsLearnerUnaware, kChangeIsOpen,       kVoteComesTooLate,
-        kVotesComeTooLate,   kTargetIsDown,      kTargetIsPaused,   kTargetIsCutOff,     kNeedsSlowDisk};
+    static constexpr std::array kKept{kTooFewBeforeChange, kOthersCanElectNow, kBackInTime,     kBackTooLate,
+                                      kIsStillCutOff,      kQueueOutlastsCut,  kFirstLearner,   kFirstLearners,
+                                      kBeginsJointInShort, kHasNoAnswer,       kHeldUnknown,    kCatchesUpFirst,
+                                      kKeepsHigherTerm,    kOneRejoins,        kSeveralRejoin,  kIsOnlyLearner,
+                                      kAreOnlyLearners,    kIsLearnerUnaware,  kChangeIsOpen,   kVoteComesTooLate,
+                                      kVotesComeTooLate,   kTargetIsDown,      kTargetIsPaused, kTargetIsCutOff,
+                                      kNeedsSlowDisk,      kNeedsSlowLink};
     for (const Text& each : step.text.next) {
         if (std::ranges::contains(kKept, each.source) || tellsUncounted(each) ||
             (isMajorityThePoint(step.text) && tellsMajorityKept(each)) ||
@@ -459,11 +460,6 @@ Text tersely(Text text, const StoryStep& step) {
     if (const auto found = std::ranges::find(kTerse, text.source, [](const auto& each) { return each.first; });
         found != kTerse.end() && stepDownOf(step).empty())
         text.source = found->second;
-    // So has the sending of a command.
-    if (text.source == kOneCommitted || text.source == kSomeCommitted) {
-        const Text commit = commitOf(step);
-        std::tie(text.source, text.arguments) = std::tie(commit.source, commit.arguments);
-    }
     for (Text& each : text.next) {
         if (each.source == kLosesItsPlace)
             each.source = QT_TRANSLATE_NOOP("text", "So %1 is lost.");

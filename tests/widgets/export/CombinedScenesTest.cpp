@@ -426,7 +426,7 @@ TEST_F(CombinedScenes, ASlowWriteIsComparedWithTheOneBefore) {
     act(R"({"at": 434, "do": "stop", "server": 1}, )" + write(640, "cart=1") +
             R"(, {"at": 936, "do": "disk", "server": 2, "state": "slow"}, )" + write(1093, "cart=2"),
         170, 4);
-    expectEverywhere("ms, and the write before it ");
+    expectEverywhere(" ms instead of ");
 }
 
 TEST_F(CombinedScenes, AFullDiskIsNamedOnceInItsStep) {

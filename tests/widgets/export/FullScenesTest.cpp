@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/history/scenario/Recording.h"
 #include "tests/widgets/export/ActedScenes.h"
 
 // Scenes that have more to tell than a video or a figure has room for.
@@ -75,6 +76,27 @@ protected:
                 write(603, "del token") + R"(, {"at": 804.032, )" + read +
                 R"(, {"at": 919.673, "do": "healAll"}, {"at": 1330.288, )" + read,
             270, 5);
+    }
+    void actReplacementAndCrash() {
+        act(R"({"at": 340.26, "do": "stop", "server": 1}, )" + write(509, "x=1") +
+                R"(, {"at": 700.906, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "method": "joint"},
+               {"at": 1099.591, "do": "changeConfiguration", "voters": [2, 3, 4], "method": "joint"},
+               {"at": 1176.545, "do": "stop", "server": 3})",
+            180, 3, kOperations);
+    }
+    /// S1 stops after the joint phase, and before the commit of the change.
+    void actStopAtEndOfChange() {
+        act(R"({"at": 357.749, "do": "changeConfiguration", "voters": [1, 2, 3, 4], "method": "joint"},
+               {"at": 422.258, "do": "stop", "server": 1}, {"at": 716.739, "do": "stop", "server": 2}, )" +
+                write(717, "x=1") + R"(, {"at": 1165.307, "do": "restart", "server": 1})",
+            185, 3, kOperations);
+    }
+    void actMaintenanceBesideSlowLink() {
+        act(R"({"at": 646.224, "do": "setTiming", "latency": [60, 60], "from": 2, "to": 3},
+               {"do": "setTiming", "latency": [60, 60], "from": 3, "to": 2}, )" +
+                write(758, "x=1") + R"(, {"at": 964.326, "do": "stop", "server": 1}, )" + write(1056, "x=2") +
+                R"(, {"at": 1317.942, "do": "restart", "server": 1}, )" + write(1516, "x=3"),
+            174);
     }
     static bool hasOpenWrite(const raft::Cluster& cluster, raft::ServerId leader) {
         return cluster.server(leader).persistent.log.lastIndex() == 1 && cluster.committed().lastIndex() == 0;
@@ -193,6 +215,96 @@ TEST_F(FullScenes, AFigureSaysHowLongAReadHasWaited) {
            {"at": 600, "do": "read", "key": "x", "server": 3, "mode": "log"}, {"at": 900, "do": "restart", "server": 1})",
         120);
     EXPECT_TRUE(has(wordsOfFigure(), "answer: 1, after ")) << raft::listOf(wordsOfFigure(), "|");
+}
+
+TEST_F(FullScenes, AStopSaysThatASlowLinkIsNeededNow) {
+    actMaintenanceBesideSlowLink();
+    expectEverywhere("Now each commit needs the slow link to S2.");
+}
+
+TEST_F(FullScenes, ASlowWriteTakesLongerInAVideo) {
+    actMaintenanceBesideSlowLink();
+    const scene::VideoScript video = gif();
+    const auto framesUnder = [&video](const std::string& text) {
+        return std::ranges::count_if(
+            video.frames, [&](const scene::VideoFrame& each) { return video.texts.at(each.text - 1).main == text; });
+    };
+    ASSERT_GT(framesUnder("A client sends x=1 to S3."), 0);
+    EXPECT_GT(framesUnder("A client sends x=2 to S3."), 2 * framesUnder("A client sends x=1 to S3."));
+}
+
+TEST_F(FullScenes, AnElectionSaysWhatAReplacementHasGained) {
+    actReplacementAndCrash();
+    expectEverywhere("Without the change of members, 1 of 3 would be too few.");
+}
+
+TEST_F(FullScenes, AWideVideoOfFourServersNamesAllItsMessages) {
+    actReplacementAndCrash();
+    const scene::VideoScript video = gif();
+    const scene::SheetLook look = source_->videoLook(video, {960, 540}, {scene::Part::stage, scene::Part::sentence});
+    ASSERT_GT(look.slide->text.y, 0);
+    const Texts words = wordsOn(source_->frame(video, 0, look));
+    for (const char* kind : {"RequestVote", "vote granted", "reply: refused", "heartbeat"})
+        EXPECT_TRUE(has(words, kind)) << kind;
+}
+
+TEST_F(FullScenes, AWriteOutlastsThePanelThatHasNamedIt) {
+    actReplacementAndCrash();
+    ASSERT_TRUE(texts(StepsFor::figure).front().contains("x=1 is committed. An operator asks to add S4."));
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), stepWith("add S4").moment, false);
+    open(raft::withStory(run_, choice));
+    EXPECT_TRUE(has(texts(StepsFor::figure), "x=1 is committed."));
+}
+
+TEST_F(FullScenes, AHarmlessStopAtItsEndLeavesAChangeWhole) {
+    actStopAtEndOfChange();
+    const ExportedStep change = stepWith("makes it a voter");
+    const raft::Cluster then = history().stateAfter(change.moment.events);
+    ASSERT_EQ(then.committed().lastIndex(), 2U);
+    EXPECT_EQ(then.server(3).configuration.votesNeeded(), 3U);
+    EXPECT_TRUE(change.text.ends_with("A majority is now 3 of 4, not 2 of 3.")) << change.text;
+    EXPECT_FALSE(has(texts(), "The change of members is committed")) << raft::listOf(texts(), "\n");
+}
+
+TEST_F(FullScenes, RewordingSuchAChangeAddsNoSteps) {
+    actStopAtEndOfChange();
+    const std::size_t before = texts().size();
+    raft::Scenario captioned = run_;
+    captioned.bookmarks = {{"main", stepWith("makes it a voter").moment.events, "S4 votes now."}};
+    open(raft::withStory(captioned, {true}));
+    EXPECT_EQ(texts().size(), before);
+    EXPECT_TRUE(has(texts(), "S4 votes now."));
+}
+
+TEST_F(FullScenes, ALeaderThatOutlivesItsSuccessorIsCalledOld) {
+    actLostWriteAndCrash();
+    EXPECT_TRUE(has(texts(), "S2 crashes. The old leader S3 has only 2 of 5 servers"));
+    EXPECT_TRUE(has(texts(), "cuts off S3 and S4. S3 still leads"));
+}
+
+TEST_F(FullScenes, AnAttemptHasNotFailedWhileItsRequestsTravel) {
+    act(R"({"at": 341.557, "do": "stop", "server": 5}, {"at": 461.169, "do": "submit", "server": 3, "command": "x=1"},
+           {"at": 707.733, "do": "stop", "server": 3}, {"do": "restart", "server": 5}, {"do": "timeout", "server": 5})",
+        147, 5);
+    EXPECT_TRUE(has(textsOfGif(), "S5 asks for votes in vain. S4 asks for votes in term 4."))
+        << raft::listOf(textsOfGif(), "\n");
+}
+
+TEST_F(FullScenes, AVideoNamesACandidateOfALowerTerm) {
+    act(R"({"at": 488.35, "do": "partition", "groups": [[2]]},
+           {"at": 949.75, "do": "submit", "server": 3, "command": "x=1"},
+           {"at": 1190.878, "do": "stop", "server": 3}, {"at": 1390.843, "do": "healAll"})",
+        130);
+    EXPECT_TRUE(has(textsOfGif(), "S1 asks for votes in vain. S2 ")) << raft::listOf(textsOfGif(), "\n");
+}
+
+TEST_F(FullScenes, NewVotersAreNoGainBesideOldOnesThatRun) {
+    act(R"({"at": 300, "do": "changeConfiguration", "voters": [1, 2, 3, 4, 5], "method": "joint"},
+           {"at": 800, "do": "partition", "groups": [[1, 2]]})",
+        220, 3, kOperations);
+    ASSERT_TRUE(has(texts(), "S3 still reaches a majority: 3 of 5")) << raft::listOf(texts(), "\n");
+    EXPECT_FALSE(has(texts(), "would be too few"));
 }
 
 } // namespace raftarium

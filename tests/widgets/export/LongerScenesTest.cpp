@@ -182,7 +182,7 @@ TEST_F(LongerScenes, AShortVideoShowsTheRepairAndKeepsAFewWordsOfReasons) {
             return each.message->term == 3 && !raft::story::commandsIn(*each.message).empty();
         });
     };
-    EXPECT_TRUE(textsWhile(isRepair).contains("S4 brings S2 and S3 up to date."));
+    EXPECT_TRUE(textsWhile(isRepair).contains("S4 tries earlier entries until S2 and S3 accept."));
 }
 
 TEST_F(LongerScenes, AHandoverBeforeAPartitionIsOnlyHowTheSceneBegins) {

@@ -41,7 +41,7 @@ TEST_F(MistakeScenes, AMistakeThatStallsIsToldWhereItDoesHarm) {
 TEST_F(MistakeScenes, ARepairThatNeverComesIsNotAnnounced) {
     actLeaderThatNeverStepsBack();
     const Texts told = textsOfGif();
-    EXPECT_FALSE(has(told, "finds out what") || has(told, "tries an earlier index")) << raft::listOf(told, "\n");
+    EXPECT_FALSE(has(told, "tries earlier entries") || has(told, "tries an earlier index")) << raft::listOf(told, "\n");
 }
 
 TEST_F(MistakeScenes, APictureByItselfNamesTheMistake) {

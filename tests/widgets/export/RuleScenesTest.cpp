@@ -241,9 +241,10 @@ TEST_F(RuleScenes, WordsAboutAPassingStateDoNotStayAboveTheNextText) {
             write(465, "y=8"),
         145, 5);
     const scene::VideoScript video = gif();
-    EXPECT_TRUE(has(textsOfGif(), "S2 brings S1, S4 and S5 up to date.")) << raft::listOf(textsOfGif(), "\n");
+    EXPECT_TRUE(has(textsOfGif(), "S2 tries earlier entries until S1, S4 and S5 accept."))
+        << raft::listOf(textsOfGif(), "\n");
     for (const scene::SheetText& text : video.texts)
-        EXPECT_FALSE(has({text.before}, "up to date")) << text.whole();
+        EXPECT_FALSE(has({text.before}, "tries earlier entries")) << text.whole();
 }
 
 } // namespace raftarium

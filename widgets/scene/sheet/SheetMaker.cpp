@@ -343,7 +343,12 @@ Picture SheetMaker::stageOfSlide(const SlideLayout& slide, const Canvas& canvas)
         const MessageKey key(*state_.key, fontSize, canvas);
         // The words of the bracket can reach as far as the lanes.
         const double width = std::max(key.size().width, places.rows->lanes.right() - fontSize);
-        key.draw(sketch, {fontSize / 2, 0, std::min(width, places.rows->labels.x - fontSize), bottom});
+        const Rect corner{fontSize / 2, 0, std::min(width, places.rows->labels.x - fontSize), bottom};
+        // Only behind the logs is there room for the whole key. The labels of a partition need that room more.
+        const Rect column{row.width - key.size().width - fontSize / 2, 0, key.size().width, places.rows->foot.y};
+        const bool isFree = frame_->options.room.badges == 0 && frame_->options.room.indexes == 0 &&
+                            column.x >= places.rows->indexes.x - fontSize && !frame_->cluster.network().hasCuts();
+        key.draw(sketch, isFree ? column : corner);
     }
     if (state_.clients) {
         // The shade of a partition reaches beyond the stage.

@@ -20,8 +20,14 @@ double lengthOf(const Beats& beats, const ScriptPlan& plan) {
 }
 
 void setMoves(Beats& beats, const ScriptPlan& plan, double speed, double most) {
-    for (Beat& beat : beats)
-        beat.moves = plan.speed ? beat.way.secondsAt(speed) : std::min(most, beat.way.secondsAt(speed));
+    // A write that takes five times as long as another must not pass in the same two seconds.
+    constexpr double kUsualRequest = 5;
+    constexpr double kSlowestRequest = 2.5;
+    for (Beat& beat : beats) {
+        const double natural = beat.way.secondsAt(speed);
+        const double times = beat.isRequest ? std::clamp(natural / kUsualRequest, 1.0, kSlowestRequest) : 1;
+        beat.moves = plan.speed ? natural : std::min({times * most, natural, kLongestMove});
+    }
 }
 
 bool FrameWriter::isDue() const { return static_cast<double>(script_.frames.size()) < std::round(due_ * rate_); }

@@ -21,6 +21,8 @@ struct Beat {
     raft::EventIndex until = raft::kNoEvent;
     /// Whether its text has been there since the beat before.
     bool goesOn = false;
+    /// Whether a request travels under it.
+    bool isRequest = false;
     /// What plays under it.
     VideoWay way{};
     /// The seconds for which the picture stands still, and those for the way.
@@ -33,7 +35,7 @@ double readingTimeOf(const SheetText& text);
 /// In seconds, with the title.
 double lengthOf(const Beats& beats, const ScriptPlan& plan);
 
-/// Plays at this speed, but for at most `most` seconds between two texts.
+/// Plays at this speed, but for at most `most` seconds between two texts. A slow request gets more.
 void setMoves(Beats& beats, const ScriptPlan& plan, double speed, double most = kLongestMove);
 
 /// Finds the value between `low` and `high` at which the video takes this many seconds, assuming that larger values

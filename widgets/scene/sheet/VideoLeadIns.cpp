@@ -94,7 +94,9 @@ static void addRepair(const raft::Timeline& timeline, raft::EventIndex from, raf
         {raft::story::serverNames(refusing, cursor.cluster()), cursor.cluster().nameOf(leader)});
     // Without the repair, a heartbeat would seem to bring or replace entries. These words hold from its first refusal
     // to its last entry.
-    const std::string brief = words.say({QT_TRANSLATE_NOOP("text", "%2 brings %1 up to date."), text.arguments});
+    const std::string brief = words.say(
+        raft::story::counted(refusing.size(), QT_TRANSLATE_NOOP("text", "%2 tries earlier entries until %1 accepts."),
+                             QT_TRANSLATE_NOOP("text", "%2 tries earlier entries until %1 accept."), text.arguments));
     // A step that speaks of refusals has to show them. One that sends a snapshot does not speak of them.
     const raft::Event end = cursor.event(timeline.branch(), last);
     if (end.reason(raft::Reason::chunkSent))
@@ -184,6 +186,7 @@ static std::optional<raft::EventIndex> preVoteBefore(const raft::BranchHistory& 
 /// its candidate's.
 static raft::Text textOfFailedAttempts(const raft::BranchHistory& history, raft::EventIndex from,
                                        raft::EventIndex end) {
+    constexpr const char* kAsksInVain = QT_TRANSLATE_NOOP("text", "%1 asks for votes in vain.");
     raft::ServerSet candidates;
     raft::Text overtaken;
     const raft::Cluster now = history.stateAfter(end);
@@ -200,9 +203,17 @@ static raft::Text textOfFailedAttempts(const raft::BranchHistory& history, raft:
                  term > then.server(id).persistent.currentTerm)
             overtaken = {QT_TRANSLATE_NOOP("text", "%1 has asked for votes without success, and now knows of term %2."),
                          {now.nameOf(id), raft::number(term)}};
+        else if (id != history.record(end).server && now.server(id).role == raft::Role::candidate)
+            overtaken = {kAsksInVain, {now.nameOf(id)}};
     }
     if (candidates.empty())
         return overtaken;
+    // While its requests are seen to travel, it has not failed yet.
+    const auto isItsRequest = [&candidates](const raft::InFlight& each) {
+        return each.message->kind() == raft::MessageKind::requestVote && candidates.contains(each.message->from);
+    };
+    if (candidates.size() == 1 && std::ranges::any_of(now.inFlight(), isItsRequest))
+        return {kAsksInVain, {raft::story::serverNames(candidates, now)}};
     // The text before has told of its first attempt.
     const raft::Cluster before = history.stateAfter(from);
     const bool isAnother =
@@ -253,8 +264,10 @@ static void addRejection(const ScriptStep& step, const raft::EventRecord& stepDo
                    {then.nameOf(stepDown.server), raft::number(sender->server.state().persistent.currentTerm),
                     then.nameOf(sender->id())}});
     const std::string& proposed = step.isReworded ? step.parts.original : step.text.main;
+    // The fewest words for the step can be one sentence, which holds while the rejection travels.
+    std::string terse = step.parts.shortest.starts_with(text) ? "" : step.parts.shortest;
     if (proposed.starts_with(text) && (texts.empty() || texts.back().events <= stepDown.cause))
-        texts.push_back({.events = stepDown.cause + 1, .text = std::move(text), .terse = step.parts.shortest});
+        texts.push_back({.events = stepDown.cause + 1, .text = std::move(text), .terse = std::move(terse)});
 }
 
 /// A leader that loses its crown before the first words of a step would seem to time out while it leads.
@@ -344,7 +357,7 @@ LeadIns leadInsOf(const ScriptStep& step, raft::EventIndex from, const raft::Tim
         LeadIn& first = texts.front();
         if (const raft::Text failures = textOfFailedAttempts(history, from, first.events - 1); !failures.empty()) {
             first.text = raft::sideBySide(words.say(failures), first.text);
-            first.terse.clear();
+            first.terse = first.terse.empty() ? "" : raft::sideBySide(words.say(failures), first.terse);
         }
     } else {
         addRepair(timeline, from, last, words, texts);

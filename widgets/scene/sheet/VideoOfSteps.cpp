@@ -315,6 +315,7 @@ private:
                     {each.events, {text, {}, earlier}, ends_.at(each.events), std::exchange(isShown, true)});
             } else {
                 beats_.push_back({each.events, {each.text, {}, earlier}, ends_.at(each.events)});
+                beats_.back().isRequest = each.text == step.parts.sending;
                 // The words about a repair would pile up above its outcome.
                 if (each.brief.empty())
                     before = raft::sideBySide(before, each.text);
