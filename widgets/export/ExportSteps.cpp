@@ -160,6 +160,12 @@ void shortenForFigure(Story& story, const std::set<raft::EventIndex>& kept, cons
 
 /// If the author takes the outcome out, a figure must not end on the trouble before it.
 void replaceUntickedOutcome(Story& proposed, const Story& story, const ExportSource& source, raft::BranchId branch) {
+    const auto endsTrouble = [](const raft::StoryStep& step) {
+        return step.kind == raft::StoryKind::leader &&
+               std::ranges::none_of(step.text.next, raft::story::namesOldLeaders);
+    };
+    if (proposed.size() > 1 && endsTrouble(proposed.end()[-2]))
+        return;
     if (endsTwice(story, {}) && !proposed.empty() && proposed.back().event != story.back().event &&
         source.tickAt({branch, proposed.back().event + 1, 0}) == false)
         proposed.push_back(story.back());

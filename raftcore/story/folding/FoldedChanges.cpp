@@ -184,10 +184,6 @@ static Text differenceOf(Text commit, bool stepsDown) {
     return commit;
 }
 
-bool raisesMajority(const Text& sentence) {
-    return sentence.source == kMajorityIsNow && std::stoull(sentence.arguments[0]) > std::stoull(sentence.arguments[2]);
-}
-
 Text changeForVideo(const Text& text) {
     std::vector<Text> sentences = text.next;
     sentences.insert(sentences.begin(), firstSentenceOf(text));
@@ -197,7 +193,7 @@ Text changeForVideo(const Text& text) {
         if (each.source == kChangeCommitted) {
             isNamed = !each.arguments[1].empty() || !each.arguments[2].empty();
             each = differenceOf(each, says(text, kIsNoVoter));
-        } else if (each.source == kMajorityIsNow && !raisesMajority(each)) {
+        } else if (each.source == kMajorityIsNow && each.arguments[0] == each.arguments[2]) {
             each.source = QT_TRANSLATE_NOOP("text", "A majority is now %1 of %2.");
         } else if (each.source == kLearnerCatchesUp) {
             each.source = kJointAfterCatchUp;
@@ -231,7 +227,8 @@ void tellMajorityBeforeFault(Steps& steps) {
     StoryStep* end = nullptr;
     bool hasFault = false;
     for (StoryStep& step : steps) {
-        if (says(step.text, kCountsAsVoter))
+        // Without an aside, the new voters do not count yet.
+        if (step.text.source == kEndsJoint && !step.text.next.empty())
             std::tie(end, hasFault) = std::pair(&step, false);
         hasFault = hasFault || step.kind == Kind::action;
         if (step.text.source != kChangeCommitted)

@@ -18,8 +18,6 @@ bool tellsWholeChange(const StoryStep& step);
 bool followsItsRequest(const StoryStep& step);
 /// Whether this is the sentence of such a step that says who votes in the end.
 bool tellsVotersAfterJoint(const Text& sentence);
-/// Whether a sentence says that a majority now takes more votes.
-bool raisesMajority(const Text& sentence);
 /// The commit of a change in the words of a video. They name only the voter who comes or goes, since a list of all
 /// takes long to read. The first sentence of a whole change then holds from its joint phase on.
 Text changeForVideo(const Text& text);
@@ -29,7 +27,7 @@ void tellWritesDuringChange(Steps& steps);
 /// whose votes count. A story with several changes leaves that detail out.
 void foldRoutineEndsOfJoint(Steps& steps, const IsPinned& isPinned);
 
-/// An added voter counts as soon as its entry is appended. If a fault comes before its commit, the new majority is
+/// The new voters count as soon as their entry is appended. If a fault comes before its commit, the new majority is
 /// told at that earlier moment.
 void tellMajorityBeforeFault(Steps& steps);
 

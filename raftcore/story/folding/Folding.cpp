@@ -479,6 +479,11 @@ Steps withOneStepPerEvent(const Steps& steps) {
                                 (run.front().kind == Kind::overwritten && run.back().kind == Kind::caughtUp))) {
             all.text = run.front().text;
             addSentences(all.text, firstSentenceOf(run.back().text));
+        } else if (run.front().text.source == kChangeCommitted && run.back().kind == Kind::committed) {
+            // The command would come last of five sentences.
+            std::erase_if(all.text.next, [](const Text& each) {
+                return each.source == kIsRemoved || each.source == kAreRemoved || each.source == kStoppedIsVoter;
+            });
         } else if (run.size() == 2 && run.front().kind == Kind::noMajority && run.back().kind == Kind::read) {
             // The candidacy only says why the read ends.
             all.text = firstSentenceOf(run.front().text);

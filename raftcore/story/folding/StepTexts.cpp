@@ -248,6 +248,10 @@ static Text shortRefusalOf(const StoryStep& step) {
     return text;
 }
 
+static bool raisesMajority(const Text& sentence) {
+    return sentence.source == kMajorityIsNow && std::stoull(sentence.arguments[0]) > std::stoull(sentence.arguments[2]);
+}
+
 /// The fewest words for a step in which a change is committed.
 static Text shortChangeOf(const StoryStep& step) {
     Text text = step.text;
@@ -505,6 +509,24 @@ static Text countBeforeStuckWrite(const StoryStep& step, const StoryStep& next) 
     return {QT_TRANSLATE_NOOP("text", "That leaves %1 with only %2 of %3."), count->arguments};
 }
 
+/// Other words for a step whose own would not suit the next picture, or would repeat its text. Empty for other steps.
+static Text rewordedBefore(const StoryStep& step, const StoryStep& next) {
+    // Nothing else says where the command comes from.
+    if (step.text.source == kOneCommitted && shortestTextOf(step) == commitOf(step))
+        return {QT_TRANSLATE_NOOP("text", "A client's %1 is committed."), commitOf(step).arguments};
+    // In the next picture, it may lack nothing any more.
+    if (step.text.source == kInstallsSnapshot)
+        return {QT_TRANSLATE_NOOP("text", "%1 installs the snapshot up to entry %2."), step.text.arguments};
+    // The commit would name the last of its commands again.
+    if (step.text.source == kHasCaughtUp && next.kind == Kind::committed && !step.commands.empty() &&
+        std::ranges::contains(next.commands, step.commands.back()))
+        return {kCatchesUpInShort, step.text.arguments};
+    // The next sentence names the two majorities.
+    if (step.text.source == kBeginsJoint && next.text.source == kEndsJoint)
+        return {kBeginsJointInShort, step.text.arguments};
+    return {};
+}
+
 Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     const bool isRefusal = step.kind == Kind::command && !step.commands.empty() && step.commands.front().index == 0;
     // The picture shows that server with a crown.
@@ -533,19 +555,8 @@ Text mentionOf(const StoryStep& step, const StoryStep& next, bool isAlone) {
     // How long it has taken can be the reason for the write.
     if (isAlone && tellsSendingAndCommit(step))
         return briefTextOf(step);
-    // Nothing else says where the command comes from.
-    if (step.text.source == kOneCommitted && shortestTextOf(step) == commitOf(step))
-        return {QT_TRANSLATE_NOOP("text", "A client's %1 is committed."), commitOf(step).arguments};
-    // In the next picture, it may lack nothing any more.
-    if (step.text.source == kInstallsSnapshot)
-        return {QT_TRANSLATE_NOOP("text", "%1 installs the snapshot up to entry %2."), step.text.arguments};
-    // The commit would name the last of its commands again.
-    if (step.text.source == kHasCaughtUp && next.kind == Kind::committed && !step.commands.empty() &&
-        std::ranges::contains(next.commands, step.commands.back()))
-        return {kCatchesUpInShort, step.text.arguments};
-    // The next sentence names the two majorities.
-    if (step.text.source == kBeginsJoint && next.text.source == kEndsJoint)
-        return {kBeginsJointInShort, step.text.arguments};
+    if (Text text = rewordedBefore(step, next); !text.empty())
+        return text;
     // Nothing else says what that entry is. Between an action and its commit, that would bury both.
     if (says(step.text, kNeedsBothMajorities) && next.text.source != kEndsJoint &&
         (next.text.source != kChangeCommitted || (isAlone && !step.isAction())))

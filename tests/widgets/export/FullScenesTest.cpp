@@ -307,4 +307,28 @@ TEST_F(FullScenes, NewVotersAreNoGainBesideOldOnesThatRun) {
     EXPECT_FALSE(has(texts(), "would be too few"));
 }
 
+TEST_F(FullScenes, ASmallerMajorityIsToldOnceAndBeforeTheCrash) {
+    act(R"({"at": 303.886, "do": "stop", "server": 4}, {"at": 419.668, "do": "stop", "server": 5},
+           {"at": 553.869, "do": "changeConfiguration", "voters": [1, 2, 3], "method": "joint"},
+           {"at": 592.707, "do": "stop", "server": 3}, )" +
+            write(841, "x=1"),
+        130, 5, kOperations);
+    expectEverywhere("A majority is now 2 of 3, not 3 of 5.");
+    EXPECT_EQ(stepWith("x=1 is committed").text,
+              "The change of members is committed: S1, S2 and S3 are the voters. x=1 is committed.");
+}
+
+TEST_F(FullScenes, AFigureMayEndOnAnElectionIfTheRestIsUnticked) {
+    act(R"({"at": 300, "do": "stop", "server": 1}, )" + write(400, "x=1") + R"(, {"at": 500, "do": "stop", "server": 3},
+           {"at": 510, "do": "restart", "server": 1}, {"at": 511, "do": "restart", "server": 3})",
+        130);
+    const std::size_t before = texts(StepsFor::figure).size();
+    raft::StoryChoice choice;
+    choice.setTick(source_->timeline(), stepWith("caught up").moment, false);
+    open(raft::withStory(run_, choice));
+    const Texts panels = texts(StepsFor::figure);
+    EXPECT_EQ(panels.size(), before - 1) << raft::listOf(panels, "\n");
+    EXPECT_TRUE(panels.back().contains(" wins term ")) << raft::listOf(panels, "\n");
+}
+
 } // namespace raftarium

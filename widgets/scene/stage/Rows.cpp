@@ -581,7 +581,10 @@ private:
 
     /// One line with what concerns the whole cluster, the most urgent first.
     void drawFoot() {
-        Point at{rows_.foot.x + 4, rows_.foot.center().y};
+        // On a slide, it moves into the margin, away from the vote of the last server.
+        const bool isLower = frame_.options.isOfStory && frame_.options.presentation;
+        const Rect foot = rows_.foot.moved({0, isLower ? plain_.size / 4 : 0});
+        Point at{foot.x + 4, foot.center().y};
         const auto add = [&](const Id& id, const std::string& text, Weight weight, Color color) {
             const Font font{plain_.size, weight};
             words_.show(id);
@@ -630,10 +633,10 @@ private:
         if (!details_.nextIndex && !details_.matchIndex) {
             // In low rows, the vote of the last server reaches into this line.
             if (frame_.options.isRecording && hasVoteLine() && !voteWords(facts_.servers.back()).empty() &&
-                voteLineBelow(layout_.seats.back().center) + 1.1 * plain_.size > at.y)
+                voteLineBelow(layout_.seats.back().center) + 1.3 * plain_.size > at.y)
                 at.x = std::max(at.x, rows_.labels.right());
             if (needsEntryKey(frame_))
-                drawEntryKey(words_, {at.x, rows_.foot.y, rows_.foot.right() - at.x, rows_.foot.height}, facts_, logs_,
+                drawEntryKey(words_, {at.x, foot.y, foot.right() - at.x, foot.height}, facts_, logs_,
                              geometry_.fonts.term > 0, plain_, words);
             return;
         }
