@@ -285,11 +285,14 @@ bool isAboutReturningServer(const Story& story) {
            std::ranges::count(story.begin(), unseats, raft::StoryKind::leader, &raft::StoryStep::kind) <= 1;
 }
 
-/// Whether the term that a server has raised behind a cut is what the story is about.
-bool isAboutHighTerm(const Story& story) {
-    return isAboutReturningServer(story) || std::ranges::any_of(story, [](const raft::StoryStep& each) {
-               return raft::story::says(each.text, raft::story::kTermIsUseless);
-           });
+/// Whether the term that this candidate raises matters later: it unseats a leader that works, or earns no vote.
+bool isAboutHighTerm(const Story& story, const raft::StoryStep& candidacy, const raft::BranchHistory& history) {
+    const auto isUseless = [](const raft::StoryStep& each) {
+        return raft::story::says(each.text, raft::story::kTermIsUseless);
+    };
+    return isAboutReturningServer(story) || std::ranges::any_of(story, isUseless) ||
+           (raft::unseatsLeader(story, candidacy) && raft::story::prospectOf(history.stateAfter(candidacy.event + 1)) ==
+                                                         raft::story::Prospect::leaderHasMajority);
 }
 
 /// The commit of a write without an answer has two asides, and an election that is cut out would cost more than one of
@@ -343,7 +346,7 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
     // A hopeless candidacy goes before the election that decides, unless its high term is the point.
     if (step.kind == raft::StoryKind::noMajority && !raft::isSideCandidacy(story, step)) {
         raft::Text failure = raft::shortFailureOf(step);
-        if (raft::story::says(step.text, raft::story::kRaisesTerm) && isAboutHighTerm(story)) {
+        if (raft::story::says(step.text, raft::story::kRaisesTerm) && isAboutHighTerm(story, step, history)) {
             raft::addSentences(failure, raft::story::kRaisesTerm);
             parts.shortest = words.say(failure);
         }

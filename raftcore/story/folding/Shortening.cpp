@@ -359,7 +359,7 @@ static std::size_t longestTextOf(const Steps& shown, const Steps& all) {
 static bool canSparePicture(const Steps& shown, const std::vector<Steps>& named, std::size_t i) {
     return (shown[i].isAction() && shown[i].text.next.empty()) ||
            (named[i].empty() && named[i + 1].empty() && !shortestTextOf(shown[i]).empty() &&
-            !clashesWithNextPicture(shown, i));
+            !clashesWithNextPicture(shown, i) && shown[i].kind != Kind::lost);
 }
 
 /// Gives one step's picture to a step that crowds another text. Empty if no exchange shortens the longest text.

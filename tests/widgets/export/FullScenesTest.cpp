@@ -331,4 +331,25 @@ TEST_F(FullScenes, AFigureMayEndOnAnElectionIfTheRestIsUnticked) {
     EXPECT_TRUE(panels.back().contains(" wins term ")) << raft::listOf(panels, "\n");
 }
 
+TEST_F(FullScenes, ALostWriteKeepsItsPanelBeforeACandidacy) {
+    act(R"({"at": 282.517, "do": "partition", "groups": [[3, 4]]},
+           {"at": 312.163, "do": "submit", "server": 3, "command": "seat=ann"}, {"at": 367.149, "do": "stop", "server": 3},
+           {"at": 510.848, "do": "submit", "server": "leader", "command": "seat=bob"}, {"at": 949.824, "do": "healAll"})",
+        208, 5);
+    EXPECT_TRUE(texts(StepsFor::figure).at(2).ends_with("is committed in its place."));
+    EXPECT_TRUE(has(textsOfGif(), "Each attempt raises its term.")) << "that term deposes a leader that works";
+}
+
+TEST_F(FullScenes, EntriesThatWaitAtAPausedServerHaveNoHead) {
+    act(R"({"at": 400, "do": "pause", "server": 1}, )" + write(500, "x=1") +
+            R"(, {"at": 600, "do": "stop", "server": 3},
+           {"at": 700, "do": "resume", "server": 1})",
+        110);
+    for (const char* step : {"S3 crashes", "S1 runs again"}) {
+        const auto arrows = arrowsOfStep(step);
+        ASSERT_EQ(arrows.size(), 1U) << step;
+        EXPECT_TRUE(arrows.front().isPending) << step;
+    }
+}
+
 } // namespace raftarium

@@ -429,7 +429,15 @@ static void addDelayedMessages(const Frame& frame, std::vector<FigureArrow>& arr
     }
 }
 
-/// A head would say that a message has arrived, although somebody has delayed it, or is about to drop it.
+/// Whether a message waits at a server that is paused, or has only just gone on.
+static bool isQueued(const raft::InFlight& flight, const raft::Cluster& cluster) {
+    const raft::InFlight* now = cluster.findMessage(flight.id);
+    const raft::Host* receiver = cluster.findHost(flight.message->to);
+    return (now && now->arrived) ||
+           (receiver && std::ranges::contains(receiver->inbox, flight.id, &raft::InFlight::id));
+}
+
+/// A head would say that a message has been read, although it waits, is delayed, or is about to be dropped.
 static void markPending(const Frame& frame, const raft::BranchHistory& history, EventBook& book,
                         std::vector<FigureArrow>& arrows) {
     std::vector<std::uint64_t> heldUp = frame.delayed;
@@ -441,7 +449,9 @@ static void markPending(const Frame& frame, const raft::BranchHistory& history, 
             heldUp.push_back(book.at(event).event.message->id);
     }
     for (FigureArrow& each : arrows)
-        each.isPending = std::ranges::contains(heldUp, each.message.id) && frame.cluster.findMessage(each.message.id);
+        each.isPending =
+            (std::ranges::contains(heldUp, each.message.id) && frame.cluster.findMessage(each.message.id)) ||
+            isQueued(each.message, frame.cluster);
 }
 
 /// That a stopped server misses what a leader sends again is no news. Its cross would compete with the one that is.
