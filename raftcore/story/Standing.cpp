@@ -214,17 +214,14 @@ Text gainOfChangeText(const Cluster& cluster, ServerId leader) {
     // The leader may have joined later.
     const Configuration& first = *cluster.hosts().front().initial;
     const ServerSet& voters = cluster.server(leader).configuration.voters;
-    const auto isBack = [&](const Host& host) {
-        return host.isActive() && first.voters.contains(host.id()) && !voters.contains(host.id());
-    };
-    // Without the new voters, those beyond a cut might be the majority.
-    const auto isElsewhere = [&](const Host& host) {
-        return host.isActive() && first.voters.contains(host.id()) && !reached.contains(host.id()) &&
-               !voters.without(first.voters).empty();
+    const bool hasNewVoters = !voters.without(first.voters).empty();
+    // Without the change, a removed server that runs would count, and those beyond a cut might be the majority.
+    const auto mightCount = [&](const Host& host) {
+        return host.isActive() && first.voters.contains(host.id()) &&
+               (!voters.contains(host.id()) || (hasNewVoters && !reached.contains(host.id())));
     };
     const ServerSet left = reached.intersection(first.voters);
-    if (left.empty() || first.isMajority(left) || std::ranges::any_of(cluster.hosts(), isBack) ||
-        std::ranges::any_of(cluster.hosts(), isElsewhere))
+    if (left.empty() || first.isMajority(left) || std::ranges::any_of(cluster.hosts(), mightCount))
         return {};
     return {kTooFewBeforeChange, {number(left.size()), number(first.voters.size())}};
 }

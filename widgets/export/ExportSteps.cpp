@@ -368,7 +368,7 @@ scene::StepParts partsOf(const raft::StoryStep& step, const Story& story, const 
         raft::Text text = raft::briefTextOf(told);
         parts.brief = wordsOf(text, step, history);
         text = shortOutcomeOf(std::move(text), proposed);
-        // A write that goes through at once only shows that all is well again, whoever its majority is.
+        // A last write only shows that the cluster works again, so its majority need not be named.
         parts.shortest = raft::tellsSendingAndCommit(step) ? words.say(text) : wordsOf(text, step, history);
         parts.keeping = raft::Keeping::longest;
     }

@@ -55,8 +55,8 @@ bool isRoutinePhase(const StoryStep& step) {
            step.kind == Kind::configuration && !says(text, kChangeIsStuck) && !says(text, kLeadsWithoutVote);
 }
 
-/// People go on as soon as they read that the new voters count, which is just before the commit. True if these steps
-/// begin so, that action does no harm, and the scene goes on with others.
+/// Whether these steps are the end of a joint phase, a harmless action and the commit, with more actions to come.
+/// People act at that point because they have just read that the new voters count.
 bool endsBeforeHarmlessAction(StepRun steps, const IsPinned& isPinned) {
     return steps.size() > 2 && steps[0].text.source == kEndsJoint && isRoutinePhase(steps[0]) &&
            steps[1].kind == Kind::action && says(steps[1].text, kKeepsMajority) &&
@@ -103,7 +103,7 @@ StoryStep changeAsOne(StepRun run, const StoryStep& commit) {
         const Text learners = learnersIn(*arrival);
         all.text = {learners.source == kFirstLearner ? kLearnerCatchesUp : kLearnersCatchUp, learners.arguments};
     }
-    // A majority that grows has two sentences of its own, and should not come last of five.
+    // One sentence for both leaves room for those about the larger majority.
     if (const Text end = votersAfterJoint(commit.text);
         all.text.source == kLearnerCatchesUp && end.source == kVoterAfterJoint)
         all.text = {kLearnerBecomesVoter, end.arguments};
@@ -129,7 +129,7 @@ Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned) {
             (beginsChange(StepRun(steps).subspan(i)) ? changes : otherActions).push_back(i);
     }
     // The story is about its first change if it has only changes, or if few other actions lead up to it. After more,
-    // the change only clears up.
+    // the change only tidies up after the trouble.
     constexpr std::size_t kMostBefore = 2;
     if (!changes.empty() && (otherActions.empty() || (changes.size() == 1 && otherActions.size() <= kMostBefore &&
                                                       otherActions.back() < changes.front())))

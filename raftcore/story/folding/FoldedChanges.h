@@ -12,7 +12,8 @@ namespace raft::story {
 /// joint change that nothing disturbs becomes one step, unless the story is about it. If it adds learners, its request
 /// stays a step of its own.
 Steps withWholeChanges(const Steps& steps, const IsPinned& isPinned);
-/// Whether this is such a step. Its moment is that of the commit.
+/// Whether this is such a step. Its moment is that of the commit, or the end of the joint phase if a harmless action
+/// comes between the two.
 bool tellsWholeChange(const StoryStep& step);
 /// Whether it is such a step, and the step before it has told the request.
 bool followsItsRequest(const StoryStep& step);

@@ -480,7 +480,7 @@ Steps withOneStepPerEvent(const Steps& steps) {
             all.text = run.front().text;
             addSentences(all.text, firstSentenceOf(run.back().text));
         } else if (run.front().text.source == kChangeCommitted && run.back().kind == Kind::committed) {
-            // The command would come last of five sentences.
+            // The command is the news, and details of the change would bury it.
             std::erase_if(all.text.next, [](const Text& each) {
                 return each.source == kIsRemoved || each.source == kAreRemoved || each.source == kStoppedIsVoter;
             });

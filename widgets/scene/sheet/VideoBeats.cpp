@@ -20,7 +20,7 @@ double lengthOf(const Beats& beats, const ScriptPlan& plan) {
 }
 
 void setMoves(Beats& beats, const ScriptPlan& plan, double speed, double most) {
-    // A write that takes five times as long as another must not pass in the same two seconds.
+    // Otherwise a slow write would look as fast as any other. The first is in seconds, and the second a factor.
     constexpr double kUsualRequest = 5;
     constexpr double kSlowestRequest = 2.5;
     for (Beat& beat : beats) {
